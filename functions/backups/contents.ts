@@ -13,9 +13,10 @@ export const hasOnlyInternalKeys = (
   cache: { readonly kind?: Kind | undefined },
 ): boolean => {
   const { requiresRestoreTest: omitsHeartbeat } = getKindTraits(cache);
-  // In cluster mode, the timestamp can be read only on the shard that owns its slot.
-  const timestamps = shards.some(({ lacksTimestamp }) => lacksTimestamp === false) ? 1 : 0;
-  return shards.every(({ keys, heartbeat }) => Number(keys) <= timestamps + (heartbeat && !omitsHeartbeat ? 1 : 0));
+  return shards.every(
+    ({ keys, heartbeat, lacksTimestamp }) =>
+      Number(keys) <= (lacksTimestamp === false ? 1 : 0) + (heartbeat && !omitsHeartbeat ? 1 : 0),
+  );
 };
 
 /**

@@ -9,7 +9,8 @@ test.each([
   ['no keys', true, [{ keys: 0 }, { keys: 0 }]],
   ['one key of its clients', false, [{ keys: 1, lacksTimestamp: true }]],
   ['one key that cannot be identified', false, [{ keys: 0 }, { keys: 1 }]],
-  ['a timestamp in each shard', true, [{ keys: 1, lacksTimestamp: false }, { keys: 1 }]],
+  ['only the timestamp', true, [{ keys: 1, lacksTimestamp: false }, { keys: 0 }]],
+  ['the timestamp, and a key in another shard', false, [{ keys: 1, lacksTimestamp: false }, { keys: 1 }]],
   ['a timestamp and another key', false, [{ keys: 2, lacksTimestamp: false }]],
   ['a timestamp and a heartbeat', true, [{ keys: 2, lacksTimestamp: false, heartbeat }]],
 ])('a cluster with %s is empty: %s', (_, isEmpty, shards) => expect(hasOnlyInternalKeys(shards, {})).toBe(isEmpty));
