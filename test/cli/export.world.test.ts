@@ -173,7 +173,7 @@ test('changing only the revision changes an output in each stack, so CloudFormat
 const recordingAws = `#!/bin/sh
 case $2 in
   get-caller-identity) echo "$ACCOUNT" ;;
-  get-bucket-tagging) echo NoSuchTagSet >&2; exit 254 ;;
+  get-bucket-tagging) echo "\${TAG_ERROR:-NoSuchTagSet}" >&2; exit 254 ;;
   describe-stacks) echo "$STATUS" ;;
   list-stack-resources) if [ "$ERROR" ]; then echo "$ERROR" >&2; exit 254; else printf '%s\\r\\n' "$FUNCTIONS"; fi ;;
   *) echo "aws $*" ;;
@@ -256,6 +256,15 @@ test('the script applies the configured tags to the code bucket, and leaves tags
     '--tagging {"TagSet":[{"Key":"cost center","Value":"$1"}]}\n',
   );
   expect(deploy([]).stdout).not.toContain('tagging');
+});
+
+test('the script deploys without replacing the tags of a bucket if it cannot read them', () => {
+  write(`tagged/${scriptFile}`, generateDeployScript({ ...config, tags: { team: 'a' } }, index.stacks), 0o755);
+  expect(deploy([], { TAG_ERROR: 'SlowDown' }, path.join(root, 'tagged'))).toMatchObject({
+    status: 0,
+    stdout: expect.not.stringContaining('put-bucket-tagging'),
+    stderr: expect.stringMatching(/were not updated.*SlowDown/),
+  });
 });
 
 /** The conda-forge environment that has `opentofu` and the provider. The test does not download anything. */

@@ -105,7 +105,13 @@ const generateTaggingCommand = (tags: Config['tags'] = {}): string => {
   const query = `{TagSet: [${otherTags}, \`${JSON.stringify(TagSet)}\`][]}`;
   return `
   # S3 replaces all of a bucket's tags at once. The read fails if the bucket has none.
-  tagging=$(aws s3api get-bucket-tagging --region "$region" --bucket "$bucket" --output json --query ${shellQuote(query)} 2>/dev/null) ||
-    tagging=${shellQuote(JSON.stringify({ TagSet }))}
-  aws s3api put-bucket-tagging --region "$region" --bucket "$bucket" --tagging "$tagging"`;
+  read_tags() { aws s3api get-bucket-tagging --region "$region" --bucket "$bucket" --output json --query ${shellQuote(query)}; }
+  if ! tagging=$(read_tags 2>/dev/null); then
+    reason=$(read_tags 2>&1 >/dev/null) || true
+    case $reason in
+      *NoSuchTagSet*) tagging=${shellQuote(JSON.stringify({ TagSet }))} ;;
+      *) tagging=''; echo "The tags of $bucket were not updated, because they could not be read. $reason" >&2 ;;
+    esac
+  fi
+  [ -z "$tagging" ] || aws s3api put-bucket-tagging --region "$region" --bucket "$bucket" --tagging "$tagging"`;
 };
