@@ -237,6 +237,7 @@ const snapshotOf = (
     ...(story.isCache && {
       contents: heldBy(stage, cluster),
       host: cluster && see.host(cluster),
+      isWriterDown: !cluster || !serves(cluster),
       otherClusters: listOtherClusters(stage, cluster),
       restoring: restoringIn(stage),
       runs: readEngine(stage, cluster),

@@ -104,6 +104,8 @@ export interface Snapshot {
   readonly cluster?: string | undefined;
   /** The host of that cluster, for a cache. */
   readonly host?: string | undefined;
+  /** That cluster does not serve writes, for a cache. */
+  readonly isWriterDown?: boolean;
   /** The ids of a cache's other clusters, unless they are being deleted. */
   readonly otherClusters?: readonly string[];
   /** The engine of that cluster, for a cache. */

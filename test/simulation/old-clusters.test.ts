@@ -120,7 +120,7 @@ test('without the permission, the checks go on and gdf still shows the writes', 
     expect((await gdf('gdf status')).text).toMatch(/Unknown whether catalog-use1 still receives writes/);
   }));
 
-test('while the active cluster is down, nobody is told to leave the old one', () =>
+test('while the active cluster is down, gdf shows the writes, but nobody is told to leave the old one', () =>
   told(fixedHost(), async (stage, gdf) => {
     startForgottenWriter(stage);
     await moveToSpare(stage, gdf);
@@ -128,6 +128,15 @@ test('while the active cluster is down, nobody is told to leave the old one', ()
     stage.caches.pause({ ...original, id: 'catalog-use1-b' });
     await wait(stage, 12);
     expect(pagesOf(stage)).toEqual([]);
+    for (const command of [
+      'gdf status',
+      `gdf restore catalog --region ${away} --dry-run`,
+      'gdf restore --all --dry-run',
+    ]) {
+      const { text } = await gdf(command);
+      expect(text).toMatch(/still writing to the old cluster/);
+      expect(text).not.toMatch(/applications that still use/);
+    }
   }));
 
 test('a cache is not ready while its last good backup is of another cluster', () =>

@@ -46,10 +46,9 @@ import { toWarningNote } from '../../output/notes.ts';
 import { gdf } from '../../output/programs.ts';
 import { formatLocations, type Line, warning } from '../../output/text.ts';
 import { type Conclusion, type Finding, type LastCheck, type Row, withPasswordCopyHints } from '../readiness/rows.ts';
-import { isStillWriting } from '../status/recent-writes.ts';
 import { describeCacheClients, findCacheOutage, isCacheWritable } from './cache-clients.ts';
 import { findClusterView, findCurrentCluster, findLastKeyCount, listObservedClusters } from './cache-clusters.ts';
-import { listOldClusterFindings } from './old-clusters.ts';
+import { hasOngoingWrites, listOldClusterFindings } from './old-clusters.ts';
 import {
   type CacheRegion,
   type CacheState,
@@ -205,7 +204,7 @@ const findReadFailure = ({ notes, published, cluster, backup }: CacheRegion): st
 const isStateVerified = (cacheState: CacheState): boolean =>
   isCacheWritable(cacheState) &&
   listUnreadableRegions(cacheState.regions).length === 0 &&
-  !isStillWriting(cacheState.recentWrites);
+  !hasOngoingWrites(cacheState);
 
 /**
  * Until gdf has verified the state, assume that clients use the blocking cluster or that it has the only copy of the

@@ -21,7 +21,8 @@ import type { NextStep } from '../status/steps.ts';
 import { evaluateCacheClients, findCacheOutage, isCacheWritable, listCacheDifferences } from './cache-clients.ts';
 import { listObservedClusters } from './cache-clusters.ts';
 import { recommendCacheAction } from './cache-recommendation.ts';
-import { listOldClusterNotes } from './old-clusters.ts';
+import { listWritesNotes } from './cache-writes.ts';
+import { hasOngoingWrites, listOldClusterNotes } from './old-clusters.ts';
 import type { CacheRegion, CacheState } from './read-cache.ts';
 import {
   findActiveParameter,
@@ -52,17 +53,16 @@ export const listGeneralCacheNotes = (cacheState: CacheState): readonly Note[] =
   ...(findCacheOutage(cacheState) && listCacheDifferences(cacheState.regions).includes('PrimaryFlapping')
     ? [toWarningNote(explainCacheProblem('PrimaryFlapping'))]
     : []),
-  ...(cacheState.recentWrites ? [cacheState.recentWrites] : []),
-  ...listOldClusterNotes(cacheState),
-  ...listHostNotes(cacheState),
+  ...listWritesNotes(cacheState),
+  ...(findCacheOutage(cacheState) ? [] : [...listOldClusterNotes(cacheState), ...listHostNotes(cacheState)]),
   ...listBackgroundReadNotes(cacheState.backgroundReads),
 ];
 
 /** An application that has the host of a failed cluster sends no writes that would give it away. */
 const listHostNotes = (cacheState: CacheState): readonly Note[] => {
-  const { cache, regions, recentWrites, now } = cacheState;
+  const { cache, regions, now } = cacheState;
   const parameter = findActiveParameter(regions);
-  if (!parameter?.promotedAt || !mayHaveFixedHost(cache) || recentWrites || findCacheOutage(cacheState)) return [];
+  if (!parameter?.promotedAt || !mayHaveFixedHost(cache) || hasOngoingWrites(cacheState)) return [];
   const isRecentCutover = parameter.epoch.counter > 1 && now.getTime() - Date.parse(parameter.promotedAt) < dayMs;
   const text = `Applications need the host ${getTargetHost(parameter)}, unless they read the parameter.`;
   const summary = 'Applications with a fixed host need the new one. See the details.';

@@ -21,6 +21,7 @@ import {
   type ObservedCluster,
 } from './cache-clients.ts';
 import { buildCacheReport, findFailbackStep, listGeneralCacheNotes } from './cache-report.ts';
+import { listWritesNotes } from './cache-writes.ts';
 import { hasOverdueWrites, listWrittenClusters } from './old-clusters.ts';
 import { type CacheRegion, type CacheState, isParameterEdited } from './read-cache.ts';
 
@@ -28,9 +29,10 @@ import { type CacheRegion, type CacheState, isParameterEdited } from './read-cac
 export const formatCacheStatusLines = (cacheState: CacheState, options: PrintOptions): readonly Line[] => {
   const headers = ['REGION', 'CLUSTER', 'PARAMETER POINTS TO', 'LATEST BACKUP', 'LAST RESTORE TEST'];
   const rows = cacheState.regions.map((item) => toRow(item, cacheState));
+  const { headline } = buildCacheReport(cacheState, options);
   const failback = findFailbackStep(cacheState);
   return [
-    ...formatHeadline(cacheState, buildCacheReport(cacheState, options).headline, options.config),
+    ...formatHeadline({ name: cacheState.name, writes: listWritesNotes(cacheState) }, headline, options.config),
     ...(failback ? formatStep(failback, options) : []).map(indented),
     ...formatHeadlineNotes(
       selectNotes(listGeneralCacheNotes(cacheState), listUnreachableCodes(cacheState.regions)),

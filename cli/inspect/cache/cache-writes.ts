@@ -9,7 +9,7 @@ import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
 import { getAdapter } from '../../aws/shared.ts';
-import { readRecentWrites } from '../status/recent-writes.ts';
+import { readRecentWrites, type WritesNote } from '../status/recent-writes.ts';
 import { findCacheOutage } from './cache-clients.ts';
 import { findClusterView, findCurrentCluster, findLastKeyCount, listObservedClusters } from './cache-clusters.ts';
 import { describeOngoingWrites } from './old-clusters.ts';
@@ -18,24 +18,34 @@ import type { CacheState } from './read-cache.ts';
 /** A test write is a SET and a DEL. Each Region sends up to two a minute, and each run sends another. */
 export const ownWritesPerMinute = 12;
 
-/**
- * Adds the writes that the health checks cannot see: those to the active cluster during its outage, and otherwise those
- * to the old clusters. Never rejects.
- */
+/** Adds the writes that the health checks cannot see. Never rejects. */
 export const withRecentWrites = async (session: Session, cacheState: CacheState): Promise<CacheState> => {
-  const [outage, current] = [findCacheOutage(cacheState), findCurrentCluster(cacheState)];
+  const current = findCurrentCluster(cacheState);
   if (!current) return cacheState;
-  if (!outage) {
-    const reads = listOldClusters(cacheState, current).map((cluster) => readUsage(session, cacheState, cluster));
-    const oldClusters = await Promise.all(reads);
-    return { ...cacheState, oldClusters, recentWrites: describeOngoingWrites({ oldClusters }) };
-  }
+  const [recentWrites, oldClusters] = await Promise.all([
+    readWritesDuringOutage(session, cacheState, current),
+    Promise.all(listOldClusters(cacheState, current).map((cluster) => readUsage(session, cacheState, cluster))),
+  ]);
+  return { ...cacheState, recentWrites, oldClusters };
+};
+
+/** Describes the writes that a restore would leave behind. Pure. */
+export const listWritesNotes = (cacheState: CacheState): readonly WritesNote[] =>
+  [cacheState.recentWrites, describeOngoingWrites(cacheState)].filter((note) => note !== undefined);
+
+const readWritesDuringOutage = async (
+  session: Session,
+  cacheState: CacheState,
+  current: Cluster,
+): Promise<WritesNote | undefined> => {
+  const outage = findCacheOutage(cacheState);
+  if (!outage) return undefined;
   const { cause, since, downSince = since, timeout } = outage;
   // A cluster that returns errors is known to have its data.
-  if (cause?.refusal || !findClusterView(cacheState, current)) return cacheState;
+  if (cause?.refusal || !findClusterView(cacheState, current)) return undefined;
   const hasNetworkPath = Object.values(cacheState.cache.network).some(({ reachesOthers }) => reachesOthers);
   const cluster = { ...current, since: downSince, timeout, hasNetworkPath, ownWritesPerMinute };
-  return { ...cacheState, recentWrites: await readRecentWrites(session, cluster) };
+  return readRecentWrites(session, cluster);
 };
 
 /** A Region that has not copied the parameter yet still checks its own cluster, and the verdict says so. */

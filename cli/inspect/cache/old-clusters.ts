@@ -28,6 +28,8 @@ export const listWrittenClusters = ({ oldClusters = [] }: Pick<CacheState, 'oldC
 const listClustersInUse = (cacheState: Pick<CacheState, 'oldClusters'>): readonly WrittenCluster[] =>
   listWrittenClusters(cacheState).filter(({ writes }) => writes.isOngoing);
 
+export const hasOngoingWrites = (cacheState: CacheState): boolean => listClustersInUse(cacheState).length > 0;
+
 /** Whether writes continue after the grace period. Only then do they change an exit status. */
 export const hasOverdueWrites = (cacheState: CacheState): boolean =>
   listClustersInUse(cacheState).some(({ writes }) => writes.isOverdue);

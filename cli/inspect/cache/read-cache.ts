@@ -113,7 +113,7 @@ export interface CacheState {
   /** If no restore is running, the latest one that was stopped recently. */
   readonly stopped: RestoreExecution | undefined;
   readonly backgroundReads?: readonly BackgroundRead[];
-  /** See `withRecentWrites`. */
+  /** The writes to the active cluster during its outage. `withRecentWrites` reads this and the next member. */
   readonly recentWrites?: WritesNote | undefined;
   readonly oldClusters?: readonly OldCluster[];
   readonly now: Date;

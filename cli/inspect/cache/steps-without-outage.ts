@@ -22,7 +22,6 @@ import { isStackMissing } from '../../aws/deployed.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
 import { isRegionUnreachable } from '../datastore/read-region.ts';
 import { isDenied } from '../status/notes.ts';
-import { isStillWriting } from '../status/recent-writes.ts';
 import type { NextStep } from '../status/steps.ts';
 import { fixDenial } from '../status/steps.ts';
 import {
@@ -34,7 +33,7 @@ import {
 } from './cache-clients.ts';
 import { findCurrentCluster, listObservedClusters, withUsableSpares } from './cache-clusters.ts';
 import { evaluateCacheReadiness, isBackupOfAnotherCluster, lacksOnlyBackup } from './cache-readiness.ts';
-import { listOldClusterSteps } from './old-clusters.ts';
+import { hasOngoingWrites, listOldClusterSteps } from './old-clusters.ts';
 import type { CacheState } from './read-cache.ts';
 import {
   findActiveRegionName,
@@ -194,7 +193,7 @@ const adviseOnBackups = (cacheState: CacheState): NextStep | undefined => {
       command: advice`Unless one is running, take one: ${gdfCommand('backup', name)}`,
     };
   // The remaining steps may lead to the deletion of an old cluster.
-  if (isStillWriting(cacheState.recentWrites)) return undefined;
+  if (hasOngoingWrites(cacheState)) return undefined;
   const readiness = evaluateCacheReadiness(cacheState);
   const occupied = readiness.find(({ findings }) => findings.some(({ subject }) => subject === 'cluster'));
   if (occupied) return buildReadyStep(name, 'blocker', `Another cluster in ${occupied.region} blocks a restore there.`);
@@ -227,8 +226,8 @@ const adviseOnOverdueBackup = ({ name, cache, lastGoodBackup, now }: CacheState)
 };
 
 const adviseOnTests = (cacheState: CacheState): NextStep | undefined => {
-  const { name, cache, recentWrites } = cacheState;
-  if (isStillWriting(recentWrites)) return undefined;
+  const { name, cache } = cacheState;
+  if (hasOngoingWrites(cacheState)) return undefined;
   const readiness = evaluateCacheReadiness(cacheState);
   const inUse = findCurrentCluster(cacheState);
   const regions = readiness.flatMap(({ region, findings }) =>

@@ -30,7 +30,11 @@ type Row = readonly Piece[];
 
 /** Formats a datastore's status: write availability, recommended actions, and one line per Region. Pure. */
 export const formatDatastoreStatus = (status: Status, options: PrintOptions): readonly Line[] => [
-  ...formatHeadline(status, buildDatastoreReport(status, options).headline, options.config),
+  ...formatHeadline(
+    { name: status.name, writes: [status.recentWrites] },
+    buildDatastoreReport(status, options).headline,
+    options.config,
+  ),
   ...formatHeadlineNotes(selectNotes(listGeneralNotes(status), listUnreachableCodes(status.regions)), options),
   '',
   ...table(

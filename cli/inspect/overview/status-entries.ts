@@ -9,13 +9,13 @@ import { danger, warning } from '../../output/text.ts';
 import { findCacheOutage } from '../cache/cache-clients.ts';
 import { recommendCacheAction } from '../cache/cache-recommendation.ts';
 import { buildCacheReport, findFailbackStep } from '../cache/cache-report.ts';
+import { hasOngoingWrites } from '../cache/old-clusters.ts';
 import type { CacheState } from '../cache/read-cache.ts';
 import { findActiveRegionName } from '../cache/read-cache.ts';
 import { getHighestPublished, hasSecondWriter } from '../datastore/clients.ts';
 import { buildDatastoreReport } from '../datastore/datastore-report.ts';
 import { collectStatusFacts } from '../datastore/facts.ts';
 import type { Status } from '../datastore/read-status.ts';
-import { isStillWriting } from '../status/recent-writes.ts';
 import type { StatusReport } from '../status/report.ts';
 import { formatBackupCell, formatServicesCell, formatStandbyCell, formatWritesCell } from './cells.ts';
 import type { Cells } from './frame.ts';
@@ -76,7 +76,7 @@ export const buildCacheStatusEntry = (cacheState: CacheState, options: PrintOpti
     sourceDatastore === undefined
       ? {
           WRITES:
-            !outage && isStillWriting(cacheState.recentWrites)
+            !outage && hasOngoingWrites(cacheState)
               ? danger('AT RISK')
               : formatWritesCell(report.headline, { outage, now: now.getTime() }),
           REGION: findActiveRegionName(regions) ?? warning('unknown'),

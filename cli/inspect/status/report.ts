@@ -133,7 +133,7 @@ const isAwayFromHome = ({ cache, services = [], inUse }: ServiceContext): boolea
 
 /** Formats the first lines of the detailed view. Continuing writes contradict the verdict, so they precede the advice. */
 export const formatHeadline = (
-  { name, recentWrites }: { readonly name: string; readonly recentWrites?: WritesNote | undefined },
+  { name, writes }: { readonly name: string; readonly writes: readonly (WritesNote | undefined)[] },
   headline: Headline,
   config: Audience,
 ): readonly Line[] => {
@@ -141,7 +141,7 @@ export const formatHeadline = (
   const style = clients.state === 'unchecked' ? undefined : availabilityStyles[state];
   return [
     [{ text: name, style: 'strong' }, '  ', hang, { text: line, style, source: clients }],
-    ...(isStillWriting(recentWrites) ? formatWritesLines(recentWrites) : []).map(indented),
+    ...writes.filter(isStillWriting).flatMap(formatWritesLines).map(indented),
     ...[action, ...moreActions].map((item) =>
       indented({ text: print(config, item), style: isIdle ? undefined : 'strong' }),
     ),

@@ -5,7 +5,7 @@ import { formatDuration, minuteMs } from '../../../functions/shared/time.ts';
 import { mapThrottled, pause } from '../../aws/concurrency.ts';
 import { warnOnConfigDrift } from '../../aws/deployed.ts';
 import type { Session } from '../../aws/session.ts';
-import { withRecentWrites } from '../../inspect/cache/cache-writes.ts';
+import { listWritesNotes, withRecentWrites } from '../../inspect/cache/cache-writes.ts';
 import { createRestoreLister, listUnreadableRegions, readCache } from '../../inspect/cache/read-cache.ts';
 import { describeRejectedReads } from '../../inspect/cache/read-caches.ts';
 import { listIdleWarnings } from '../../inspect/services/service-status.ts';
@@ -84,11 +84,14 @@ const performDryRun = async (session: Session, batch: Batch, candidate: Candidat
   }
 };
 
-const withWritesNote = (row: BatchRow, { state: { recentWrites } }: Candidate): BatchRow => {
-  if (!recentWrites) return row;
-  const { severity, text, summary } = recentWrites;
-  const notes = [...(row.notes ?? []), withSeverity(severity, text, summary)];
-  return isStillWriting(recentWrites) && row.outcome === 'planned'
+const withWritesNote = (row: BatchRow, { state }: Candidate): BatchRow => {
+  const writes = listWritesNotes(state);
+  if (writes.length === 0) return row;
+  const notes = [
+    ...(row.notes ?? []),
+    ...writes.map(({ severity, text, summary }) => withSeverity(severity, text, summary)),
+  ];
+  return isStillWriting(state.recentWrites) && row.outcome === 'planned'
     ? { ...row, notes, summary: `${row.summary}; still receiving writes`, hasWarnings: true, isStillWritten: true }
     : { ...row, notes };
 };

@@ -30,7 +30,7 @@ import { formatDuration, minuteMs } from '../../../functions/shared/time.ts';
 import { openSession } from '../../aws/session.ts';
 import { resolveCacheToRestore } from '../../config/datastores.ts';
 import { evaluateActiveCluster } from '../../inspect/cache/cache-clients.ts';
-import { withRecentWrites } from '../../inspect/cache/cache-writes.ts';
+import { listWritesNotes, withRecentWrites } from '../../inspect/cache/cache-writes.ts';
 import { readCache } from '../../inspect/cache/read-cache.ts';
 import { readSplitWarning } from '../../inspect/services/read-split-warning.ts';
 import { formatWritesLines } from '../../inspect/status/recent-writes.ts';
@@ -67,7 +67,7 @@ export const restoreCache = async (options: RunOptions, cacheName: string | unde
   const cacheState = test ? undefined : await withRecentWrites(session, await readCache(session, [name, cache]));
   const region = chooseRestoreRegion(session, { name, cache, regions: cacheState?.regions ?? [] }, options);
   const observation = cacheState && evaluateActiveCluster(cacheState);
-  const writesLines = formatWritesLines(cacheState?.recentWrites);
+  const writesLines = cacheState ? listWritesNotes(cacheState).flatMap(formatWritesLines) : [];
   const plan = {
     warnings: async ({ page, output }: FinishedRun) => {
       const isCutover = existing || !(keepClients || page.clients.state === 'served' || isIsolatedRestore(output));

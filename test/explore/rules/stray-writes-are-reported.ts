@@ -21,9 +21,14 @@ export const INCIDENT_WITHIN_MS = 15 * MINUTE_MS;
  * and the cluster's Region has an open incident within fifteen. The time starts again after a cutover, and after any
  * period in which that Region could not detect the cutover or was hindered by a fault. It does not run while a listed
  * service has old tasks, whose writes are expected: `services-follow.ts` covers a rollout that does not end.
+ * The incident tells people to leave the old cluster, so it also waits while the active one is down or cut off.
  */
-export const strayWritesAreReported = (story: Story): readonly Finding[] =>
-  listPeriods(story).flatMap((period) => [...findSilentStatus(story, period), ...findMissingIncident(story, period)]);
+export const strayWritesAreReported = (story: Story): readonly Finding[] => [
+  ...listPeriods(story, () => true).flatMap((period) => findSilentStatus(story, period)),
+  ...listPeriods(story, (look) => !look.isWriterDown && !look.isPartitioned).flatMap((period) =>
+    findMissingIncident(story, period),
+  ),
+];
 
 /** A time in which an old cluster kept receiving writes, and its Region could have reported them. */
 interface Period {
@@ -33,16 +38,18 @@ interface Period {
   to: number;
 }
 
-const listPeriods = (story: Story): readonly Period[] =>
+const listPeriods = (story: Story, counts: (look: Snapshot) => boolean): readonly Period[] =>
   [...Map.groupBy(story.strayWrites, ({ cluster }) => cluster)].flatMap(([id, writes]) => {
     const region = writes[0]?.by ?? '';
     const periods: Period[] = [];
     for (const [index, look] of story.looks.entries()) {
       const isWritten = writes.some(({ at }) => at >= look.at && at <= look.at + MINUTE_MS + 1000);
-      if (!isWritten || !isReplaced(story, { look, id }) || !canReport(story, { look, region })) continue;
+      if (!isWritten || !counts(look) || !isReplaced(story, { look, id }) || !canReport(story, { look, region }))
+        continue;
       const [period, before] = [periods.at(-1), story.looks[index - 1]];
       if (period && period.to === before?.at && before.cluster === look.cluster) period.to = look.at;
-      else periods.push({ id, region, from: look.at, to: look.at });
+      // During a partition, a Region cannot copy the new parameter, and reports `Unconfirmed` instead.
+      else if (!look.isPartitioned) periods.push({ id, region, from: look.at, to: look.at });
     }
     return periods;
   });
