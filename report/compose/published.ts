@@ -4,6 +4,7 @@ import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { isSameEpoch } from '../../functions/shared/epoch.ts';
+import { getTargetHost } from '../../functions/state/published-parameter.ts';
 import type { Endpoint, Publication, TimelineEvent } from '../contract.ts';
 import { describeRunError } from '../failure.ts';
 import { toIsoString } from '../format.ts';
@@ -33,10 +34,18 @@ export const listPublicationEvents = (source: Source): readonly TimelineEvent[] 
   Object.entries(source.published).flatMap(([region, versions]) =>
     findVersionsPublishedByRuns(source, versions).map((version) => ({
       at: toIsoString(version.at),
-      what: `The parameter in ${region} points to ${parseVersion(version)?.primaryRegion}`,
+      what: `The parameter in ${region} points to ${describeTarget(version, versions)}`,
       kind: 'change' as const,
     })),
   );
+
+/** The Region, unless only the host has changed. */
+const describeTarget = (version: PublishedVersion, versions: readonly PublishedVersion[]): string | undefined => {
+  const previousVersion = versions[versions.indexOf(version) - 1];
+  const [before, after] = [previousVersion && parseVersion(previousVersion), parseVersion(version)];
+  if (!before || before.primaryRegion !== after?.primaryRegion) return after?.primaryRegion;
+  return getTargetHost(before) === getTargetHost(after) ? after.primaryRegion : getTargetHost(after);
+};
 
 /** Finds the first version of each epoch that the runs published. It may be another Region's copy. */
 const findVersionsPublishedByRuns = (

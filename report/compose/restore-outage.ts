@@ -47,6 +47,7 @@ const buildOutageParts = (source: Source): OutageSections => {
     from: outageStart ?? source.run.startedAt,
     isStartKnown: outageStart !== undefined,
     recoveredAt: findWritableTime(report, source),
+    isSameHost: keepsHost(report, source),
     // The DNS update is the only step that a restore can leave incomplete.
     isDnsLate: report.degraded.length > 0,
     restartedAt: getLastRestartTime(source, inUse.condition === 'unseen' ? inUse.region : undefined),
@@ -73,6 +74,7 @@ interface Outage {
   readonly isStartKnown: boolean;
   /** The time at which the published endpoint accepted writes. */
   readonly recoveredAt: number;
+  readonly isSameHost: boolean;
   readonly isDnsLate: boolean;
   readonly restartedAt: ReturnType<typeof getLastRestartTime>;
 }
@@ -85,13 +87,17 @@ const describeCause = ({ region, condition }: ClusterInUse, outageStart: number 
     : `The cache in ${region} did not accept writes ${timePhrase}.`;
 };
 
-const findWritableTime = ({ endpoint, closedAt }: RestoreReport, { run, published }: Source): number => {
-  const getStepEnd = (step: string): number | undefined => run.steps.findLast(({ name }) => name === step)?.to;
+const keepsHost = ({ endpoint }: RestoreReport, { run, published }: Source): boolean => {
   const previousVersion = published[run.region]?.findLast(({ at }) => at < run.startedAt);
   const parameter = PublishedEndpoint.safeParse(parseJson(previousVersion?.value)).data;
+  return parameter !== undefined && getTargetHost(parameter) === endpoint;
+};
+
+const findWritableTime = (report: RestoreReport, source: Source): number => {
+  const getStepEnd = (step: string): number | undefined => source.run.steps.findLast(({ name }) => name === step)?.to;
   // If the cluster reuses the previous cluster's host name, clients connect immediately, even during the warm-up.
-  const isSameHost = parameter !== undefined && getTargetHost(parameter) === endpoint;
-  return (isSameHost ? getStepEnd('CheckCluster') : undefined) ?? getStepEnd('PublishCache') ?? Date.parse(closedAt);
+  const availableAt = keepsHost(report, source) ? getStepEnd('CheckCluster') : undefined;
+  return availableAt ?? getStepEnd('PublishCache') ?? Date.parse(report.closedAt);
 };
 
 /** The end of the outage for the ECS services, if it is known and is later than for other clients. */
@@ -99,7 +105,7 @@ const getServicesRecoveryTime = ({ recoveredAt: writableAt, restartedAt }: Outag
   typeof restartedAt === 'number' && restartedAt > writableAt ? restartedAt : undefined;
 
 const describeDowntime = (outage: Outage): readonly string[] => {
-  const { from, isStartKnown, recoveredAt: writableAt, isDnsLate } = outage;
+  const { from, isStartKnown, recoveredAt: writableAt, isDnsLate, isSameHost } = outage;
   const end = getServicesRecoveryTime(outage);
   const formatDuration = (at: number): string =>
     `for ${isStartKnown ? 'about' : 'at least'} ${formatElapsed(at - from)}`;
@@ -110,6 +116,7 @@ const describeDowntime = (outage: Outage): readonly string[] => {
       ? []
       : ['The start of the outage was not recorded, so this is measured from the start of the run.']),
     ...(isDnsLate ? ['DNS clients waited longer.'] : []),
+    ...(isSameHost ? [] : ['This excludes the time to update any application with a fixed host.']),
   ];
 };
 

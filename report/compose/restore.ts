@@ -50,6 +50,12 @@ type RestoreSections = Pick<Report, 'verdict' | 'figures' | 'loss' | 'people'>;
 export const buildRestoreSections = ({ run, creatingRuns: [creation] = [] }: Source): RestoreSections =>
   (creation && buildJointSections(creation, run)) ?? buildRunSections(run);
 
+/** A run states its key counts in the present tense, but a report is read later. */
+const listNotes = (report: RestoreReport): readonly string[] =>
+  report.notes.map((note, index) =>
+    hasNoteCode(report, { index, codes: ['Contents'] }) ? `The run reported: ${note}` : note,
+  );
+
 /** These notes are true of the cutover alone, but not of the whole restore. */
 const codes: readonly NoteCode[] = ['NothingRestored'];
 
@@ -60,10 +66,10 @@ const buildJointSections = (creation: RunRecord, cutover: RunRecord): RestoreSec
   const { backup, dataFrom, keys, openedAt, asked, servedBy, replicationGroupId: id } = first.report;
   const notes = [
     `One run created ${id} ${backup ? `from the backup ${backup}` : 'without data'}, and another moved the clients.`,
-    ...report.notes.filter((_, index) => !hasNoteCode(report, { index, codes })),
+    ...listNotes(report).filter((_, index) => !hasNoteCode(report, { index, codes })),
   ];
   const isPlannedMove = asked?.keepClients && asked.backup && servedBy && report.servedBy;
-  const output = { ...report, notes, backup, ...(!isPlannedMove && { outcome: 'restored' }) };
+  const output = { ...report, notes, codedNotes: [], backup, ...(!isPlannedMove && { outcome: 'restored' }) };
   const downSince = report.servedBy === undefined ? state?.restore.downSince : undefined;
   return {
     verdict: buildRunSections({ ...cutover, output }).verdict,
@@ -111,7 +117,7 @@ const buildRunSections = (record: RunRecord): RestoreSections => {
           : []),
         ...(report.measured ? [describeTest(report)] : []),
         // The first notes state the age of the data and its consequences.
-        ...report.notes.map(toSentence),
+        ...listNotes(report).map(toSentence),
         ...report.degraded.map((text) => toSentence(`Unresolved when the run ended: ${text}`)),
       ],
     },

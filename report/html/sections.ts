@@ -41,7 +41,7 @@ export const renderPublishedSection = ({ published }: Report): JSX.Element | fal
   published.some(({ after }) => after) &&
   section(
     'What was published',
-    h('p', { class: 'soft' }, "Clients find the primary through their Region's parameter or through DNS."),
+    h('p', { class: 'soft' }, 'Clients with a fixed host do not follow these changes.'),
     table(
       { Where: 24, Before: 38, After: 38 },
       published.map(({ what, where, before, after, at }) => [

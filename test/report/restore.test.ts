@@ -128,7 +128,9 @@ test('the write downtime lasts from the first failed check until the published e
     origin: { at: downSince },
     verdict: {
       sentences: [
-        expect.stringMatching(/^Clients could not write for about 18 min 20 s\. .* up to two minutes earlier\.$/),
+        expect.stringMatching(
+          /^Clients could not write for about 18 min 20 s\. .*fixed host.* up to two minutes earlier\.$/,
+        ),
         expect.stringMatching(/from 11:55:10 UTC.*partition/),
         expect.any(String),
       ],
@@ -169,7 +171,8 @@ test('a cluster with the same host as its predecessor ends the outage as soon as
   const run = { ...restore, steps: [{ name: 'CheckCluster', from: at(499), to: at(500) }, ...restore.steps.slice(-1)] };
   const versions = { [west]: [{ version: 1, at: at(-900), value: JSON.stringify(published(west, 1)) }] };
   const facts = { inUse: { ...lost, region: west, condition: 'dead' }, downSince };
-  const { waits } = reportAfter(facts, { endpoint: endpointOf(west) }, { run, published: versions });
+  const { waits, verdict } = reportAfter(facts, { endpoint: endpointOf(west) }, { run, published: versions });
+  expect(verdict.sentences.join()).not.toMatch(/fixed host/);
   expect(waits).toMatchObject([{ until: toIsoString(at(500)) }]);
 });
 

@@ -36,7 +36,9 @@ test('a rollback is brief, status offers its cutover, and history and the report
     const runs: { outcome: string }[] = JSON.parse((await gdf('gdf history --json')).result);
     expect(runs.map(({ outcome }) => outcome)).toEqual(['published', 'planned', 'held', 'planned']);
     expect(runs[0]).not.toHaveProperty('report');
-    const { verdict, figures, loss } = await readReport(gdf);
+    const { verdict, figures, loss, happenings } = await readReport(gdf);
+    expect(happenings.map(({ what }) => what).join()).toMatch(/The parameter in us-east-1 points to \S*catalog-use1-b/);
+    expect(verdict.sentences).toContainEqual(expect.stringMatching(/^The run reported: .* currently holds/));
     expect(verdict.sentences.join()).not.toContain('Nothing is restored');
     expect([loss.verdict, figures[0]?.note, figures[1]?.value]).toEqual([
       'since-backup',
