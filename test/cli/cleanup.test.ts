@@ -234,8 +234,13 @@ test('after a key loss, gdf does not offer to delete a cluster without a snapsho
   expect(remedies.map(({ length }) => length)).toEqual([1, 0]);
 });
 
+test('any cluster that clients have used gets a warning about its writes, whatever its key count', () => {
+  expect(listDataWarnings(aCandidate())).toEqual([expect.stringMatching(/writes that the active one lacks/)]);
+  expect(listDataWarnings(aCandidate(prepared))).toEqual([]);
+});
+
 test('a cluster with far more keys gets a warning even if it is named', () => {
-  expect(listDataWarnings(aCandidate({ isNamed: true }))).toEqual([]);
+  expect(listDataWarnings(aCandidate({ isNamed: true })).join()).not.toMatch(/far more keys/);
   expect(listDataWarnings(aCandidate({ isNamed: true, usage: moreKeys })).join()).toMatch(/far more keys/);
 });
 

@@ -152,6 +152,17 @@ test('a cluster stays while one client still writes to it, even if that client r
     expect(deletedIn(stage)).toEqual([]);
   }));
 
+test('gdf says so when a command restarts the wait', () =>
+  told('spares', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await moveTo(gdf, away);
+    await stage.advance(5 * minuteMs);
+    stage.after(5 * minuteMs, async () => void (await stage.caches.write(original, 'straggler')));
+    const { text } = await gdf('gdf cleanup catalog-use1');
+    expect(text).toMatch(/Any read or write restarts/);
+    expect(text.match(/waiting: it must be idle/g)).toHaveLength(2);
+  }));
+
 test('a cluster stays if the clients are moved back to it during the wait', () =>
   told('spares', async (stage, gdf) => {
     await backUpAll(stage, gdf);

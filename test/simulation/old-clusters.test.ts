@@ -24,6 +24,7 @@ test.each<Shape>(['spares', 'sharded-spares', 'serverless', 'lone-node'])(
         expect(await moveToSpare(stage, gdf)).toMatchObject(saying(0, /Set the host to \S*catalog-use1-b/));
         await wait(stage, 5);
         expect(await gdf('gdf status')).toMatchObject(saying(0, /still writing.*set it to \S*catalog-use1-b/s));
+        expect((await gdf('gdf cleanup --dry-run')).text).toMatch(/Set the host to \S*catalog-use1-b.*name it/s);
         expect(pagesOf(stage)).toEqual([]);
         await wait(stage, 10);
         expect(pagesOf(stage)).toEqual([expect.stringMatching(/not backed up.*old host is \S*catalog-use1[.-]/s)]);
@@ -164,4 +165,5 @@ test('with two old clusters at home, status offers the failback and names both',
     expect((await gdf('gdf status')).text).toMatch(
       /gdf move .*--cluster-id catalog-use1 .*--cluster-id catalog-use1-b /s,
     );
+    expect((await gdf('gdf ready')).text).toMatch(/catalog-use1 and catalog-use1-b exist .* until one is removed/);
   }));

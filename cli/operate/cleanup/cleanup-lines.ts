@@ -1,9 +1,7 @@
-import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { gdf } from '../../../functions/contract/advice.ts';
 import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
-import { getFirstCluster } from '../../../functions/state/published-cluster.ts';
 import { pluralise, toIsoString } from '../../../report/format.ts';
 import type { Session } from '../../aws/session.ts';
 import { findClusterView, findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
@@ -21,6 +19,7 @@ import {
   listClientAdvice,
   listDataWarnings,
   listRemedies,
+  needsName,
   type Remedy,
 } from './reasons.ts';
 import { type CleanupRow, maxWaitMs } from './remove-when-idle.ts';
@@ -166,15 +165,6 @@ const suggestNaming = (
   ];
 };
 
-const needsName = ({ candidate, decision }: CleanupRow): boolean => {
-  if (!('code' in decision)) return false;
-  const { cache } = candidate.state;
-  // Any other cluster that no restore created may belong to someone else, so gdf does not suggest deleting it.
-  if (decision.code === 'NotRestored') return isSameCluster(getFirstCluster(cache, cache.home), candidate);
-  if (decision.code === 'SuspectBackup') return decision.needsName === true;
-  return ['NeverPublished', 'MoreKeys', 'OldClusterInUse'].includes(decision.code);
-};
-
 /** Whether the deletion frees an ID in the home Region for a cache that can move back there. */
 const precedesFailback = ({ candidate: { state, region } }: CleanupRow): boolean =>
   region === state.cache.home && region in state.cache.restore && findCurrentCluster(state)?.region !== region;
@@ -232,7 +222,10 @@ export const describeChange = (rows: readonly CleanupRow[], verb: 'will' | 'woul
   return [
     `gdf ${verb} delete ${pluralise(planned.length, 'cluster')}${skipped > 0 ? `, and skip ${skipped}` : ''}.`,
     ...(planned.some(({ action }) => action === 'wait')
-      ? [`It ${verb} wait up to ${formatDuration(maxWaitMs)} for the clusters that cannot be deleted yet.`]
+      ? [
+          `It ${verb} wait up to ${formatDuration(maxWaitMs)} for the clusters that cannot be deleted yet.`,
+          "Any read or write restarts a cluster's idle time.",
+        ]
       : []),
     ...(hasSnapshots
       ? ['A cluster with data gets two snapshots, named final-*, which AWS bills until you delete them.']

@@ -97,11 +97,16 @@ const planCleanup = async (session: Session, names: readonly string[]): Promise<
 const removeClusters = (session: Session, plan: readonly CleanupRow[], prompter: Prompter): Promise<CleanupRow[]> =>
   mapThrottled(session, { items: plan, ms: startIntervalMs }, async (row) => {
     if (row.decision.action === 'skip' || row.decision.action === 'absent') return row;
-    let lastStep: string | undefined;
+    let previous: CleanupRow | undefined;
     return removeWhenIdle(session, row, (progress) => {
-      const { decision, failure, snapshot } = progress;
-      const step = [snapshot?.name, failure?.code ?? ('code' in decision ? decision.code : decision.action)].join();
-      if (step !== lastStep) prompter.printMessage(formatProgress(session, progress));
-      lastStep = step;
+      if (!previous || getStep(progress) !== getStep(previous) || getRemainingMs(progress) > getRemainingMs(previous))
+        prompter.printMessage(formatProgress(session, progress));
+      previous = progress;
     });
   });
+
+const getStep = ({ decision, failure, snapshot }: CleanupRow): string =>
+  [snapshot?.name, failure?.code ?? ('code' in decision ? decision.code : decision.action)].join();
+
+/** This grows only if the wait has started again. */
+const getRemainingMs = ({ decision }: CleanupRow): number => ('remainingMs' in decision ? decision.remainingMs : 0);

@@ -1,3 +1,4 @@
+import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import {
   buildDeleteCommand,
   introduceDeletion,
@@ -13,8 +14,10 @@ import { formatServiceState } from '../../../functions/restart/service-state.ts'
 import { isDenial, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { describeBlockingPolicy, parseDeniedAction } from '../../../functions/shared/denial.ts';
 import { formatDateTime, formatDuration } from '../../../functions/shared/time.ts';
+import { getFirstCluster } from '../../../functions/state/published-cluster.ts';
 import { getTargetHost } from '../../../functions/state/published-parameter.ts';
 import type { Session } from '../../aws/session.ts';
+import { findLastKeyCount } from '../../inspect/cache/cache-clusters.ts';
 import { findActiveParameter } from '../../inspect/cache/read-cache.ts';
 import { explainFailure } from '../../output/failure.ts';
 import { type Blocker, type Candidate, findKeySurplus, hasOpenIncident, minIdleMs } from './decide.ts';
@@ -90,6 +93,12 @@ export const listDataWarnings = (candidate: Candidate): readonly string[] => {
   const { id, state } = candidate;
   const activeKeys = findKeySurplus(candidate)?.activeKeys;
   return [
+    // The key counts soon even out, but the writes since the restored backup are still missing.
+    ...(findLastKeyCount(state, candidate) === undefined
+      ? []
+      : [
+          'An old cluster may have writes that the active one lacks. If you need them, keep it or its final snapshots.',
+        ]),
     ...(hasOpenIncident(candidate)
       ? [
           `${id} has received writes since the cutover, which are in no backup. Check that no scheduled job still uses it.`,
@@ -112,8 +121,8 @@ export const listDataWarnings = (candidate: Candidate): readonly string[] => {
 export const listClientAdvice = (row: CleanupRow): readonly Advice[] => {
   const { state, region, usage, unpublishedSince } = row.candidate;
   const [active, isFixed] = [findActiveParameter(state.regions), mayHaveFixedHost(state.cache)];
-  const isPlanned = row.decision.action === 'delete' || row.decision.action === 'wait';
-  if (!active || !(isStillUsed(row) || (isFixed && isPlanned && unpublishedSince === undefined))) return [];
+  const isOffered = row.decision.action === 'delete' || row.decision.action === 'wait' || needsName(row);
+  if (!active || !(isStillUsed(row) || (isFixed && isOffered && unpublishedSince === undefined))) return [];
   if (hasDeclaredPath(state.cache, { from: region, to: active.primaryRegion }))
     return [
       isFixed ? adviseHostChange(getTargetHost(active)) : 'Restart the applications that still use an old cluster.',
@@ -123,6 +132,16 @@ export const listClientAdvice = (row: CleanupRow): readonly Advice[] => {
         `Stop any applications that still use an old cluster in ${region}. They may have no network path to ${active.primaryRegion}.`,
       ]
     : [];
+};
+
+/** Whether gdf suggests deleting a skipped cluster by its ID. */
+export const needsName = ({ candidate, decision }: CleanupRow): boolean => {
+  if (!('code' in decision)) return false;
+  const { cache } = candidate.state;
+  // Any other cluster that no restore created may belong to someone else, so gdf does not suggest deleting it.
+  if (decision.code === 'NotRestored') return isSameCluster(getFirstCluster(cache, cache.home), candidate);
+  if (decision.code === 'SuspectBackup') return decision.needsName === true;
+  return ['NeverPublished', 'MoreKeys', 'OldClusterInUse'].includes(decision.code);
 };
 
 export const isStillUsed = ({ decision }: CleanupRow): boolean => 'code' in decision && decision.code === 'StillUsed';

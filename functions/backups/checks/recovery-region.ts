@@ -73,11 +73,13 @@ export const checkRecoveryRegionClusters = (context: RegionContext): readonly Fi
   const hasFreeSlot = unusedSlots.some(
     ({ cluster }) => !cluster || (cluster.status === 'creating' && cluster.backup !== undefined),
   );
+  const ids = unusedSlots.map(({ id }) => id);
+  const [verb, pronoun] = ids.length > 1 ? ['exist', 'one'] : ['exists', 'it'];
   const blockers = unusedSlots.slice(0, hasFreeSlot ? 0 : 1).map(
     (slot): Finding => ({
       reason: 'RestoreWouldFail',
       subject: 'cluster',
-      detail: `${slot.id} exists in ${region}. No other backup can be restored there until it is removed`,
+      detail: `${ids.join(' and ')} ${verb} in ${region}. No other backup can be restored there until ${pronoun} is removed`,
       todo: describeCleanup(context, slot),
     }),
   );
