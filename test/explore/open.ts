@@ -12,4 +12,37 @@ export interface OpenStory {
   readonly kinds: readonly string[];
 }
 
-export const openStories: readonly OpenStory[] = [];
+export const openStories: readonly OpenStory[] = [
+  {
+    id: 'flushed-before-cutover',
+    fault:
+      'A dry run passes although the cluster that it would reuse has been flushed. Only the real run counts its keys, and stops.',
+    world: { shape: 'sharded-spares', profile: 'economy' },
+    sequence: {
+      automation: 'auto',
+      before: [
+        {
+          steps: [
+            { act: 'restore-in-console', of: 'catalog', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+            { act: 'flush', of: 'catalog', region: 1, after: 'the beginning', seconds: 420, minutes: 0 },
+          ],
+          lastsMinutes: 8,
+          onCall: 'follows',
+        },
+      ],
+      steps: [
+        {
+          act: 'region-down-nodes-replaced',
+          of: 'catalog',
+          region: 0,
+          after: 'the beginning',
+          seconds: 0,
+          minutes: 10,
+        },
+      ],
+      lastsMinutes: 20,
+      onCall: 'follows',
+    },
+    kinds: ['cache, advice works: gdf restore does not end the outage'],
+  },
+];
