@@ -239,6 +239,15 @@ test('any cluster that clients have used gets a warning about its writes, whatev
   expect(listDataWarnings(aCandidate(prepared))).toEqual([]);
 });
 
+test.each<[string, boolean, Changes]>([
+  ['clients still use', true, { usage: justUsed }],
+  ['is idle', false, {}],
+  ['the health checks have only just left', false, { usage: justUsed, movedMs: 6 * minuteMs }],
+  ['its own restore has just checked', false, { usage: justUsed, ...prepared }],
+])('a cluster that %s gets a warning about commands: %s', (_, isWarned, changes) => {
+  expect(/still receiving commands/.test(listDataWarnings(aCandidate(changes)).join())).toBe(isWarned);
+});
+
 test('a cluster with far more keys gets a warning even if it is named', () => {
   expect(listDataWarnings(aCandidate({ isNamed: true })).join()).not.toMatch(/far more keys/);
   expect(listDataWarnings(aCandidate({ isNamed: true, usage: moreKeys })).join()).toMatch(/far more keys/);

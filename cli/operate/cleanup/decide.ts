@@ -263,6 +263,16 @@ const listReasonsToName = (
   return [{ action: idleMs < minIdleMs ? 'wait' : 'skip', code: 'MoreKeys', ...surplus }];
 };
 
+/** The health checks leave a cluster within this time after a cutover. */
+const lastCheckMs = 2 * minuteMs;
+
+/** Whether the cluster's latest metrics show commands that the cutover does not explain. */
+export const isUsedAfterCutover = (evidence: Evidence): boolean => {
+  const usage = valueOrUndefined(evidence.usage);
+  if (!usage?.lastUsedAt || isPrepared(evidence)) return false;
+  return isReceivingCommands(usage) && usage.lastUsedAt - getCutoverTime(evidence) > lastCheckMs;
+};
+
 /** A scheduled job looks idle between its runs, but keeps `OldClusterInUse` open. */
 export const hasOpenIncident = ({ state, region, id }: Evidence): boolean =>
   listCacheDifferences(state.regions.filter((each) => each.region === region)).includes(

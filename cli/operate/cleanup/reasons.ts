@@ -20,7 +20,14 @@ import type { Session } from '../../aws/session.ts';
 import { findLastKeyCount } from '../../inspect/cache/cache-clusters.ts';
 import { findActiveParameter } from '../../inspect/cache/read-cache.ts';
 import { explainFailure } from '../../output/failure.ts';
-import { type Blocker, type Candidate, findKeySurplus, hasOpenIncident, minIdleMs } from './decide.ts';
+import {
+  type Blocker,
+  type Candidate,
+  findKeySurplus,
+  hasOpenIncident,
+  isUsedAfterCutover,
+  minIdleMs,
+} from './decide.ts';
 import { listDeletePermissions } from './delete-cluster.ts';
 import { mayHaveLostKeys } from './read-clusters.ts';
 import type { CleanupRow } from './remove-when-idle.ts';
@@ -93,6 +100,9 @@ export const listDataWarnings = (candidate: Candidate): readonly string[] => {
   const { id, state } = candidate;
   const activeKeys = findKeySurplus(candidate)?.activeKeys;
   return [
+    ...(isUsedAfterCutover(candidate)
+      ? [`CloudWatch shows that ${id} is still receiving commands. gdf will not delete it until they stop.`]
+      : []),
     // The key counts soon even out, but the writes since the restored backup are still missing.
     ...(findLastKeyCount(state, candidate) === undefined
       ? []
