@@ -71,10 +71,13 @@ const buildJointSections = (creation: RunRecord, cutover: RunRecord): RestoreSec
   const isPlannedMove = asked?.keepClients && asked.backup && servedBy && report.servedBy;
   const output = { ...report, notes, codedNotes: [], backup, ...(!isPlannedMove && { outcome: 'restored' }) };
   const downSince = report.servedBy === undefined ? state?.restore.downSince : undefined;
+  const rpo = dataFrom && buildRpoFigure(dataFrom, { downSince, movedAt: report.closedAt });
+  // gdf checks the writers itself, so no run records whether they were stopped.
+  const caveat = isPlannedMove ? ', unless the writers were stopped' : '';
   return {
     verdict: buildRunSections({ ...cutover, output }).verdict,
     figures: [
-      ...(dataFrom ? [buildRpoFigure(dataFrom, { downSince, movedAt: report.closedAt })] : []),
+      ...(rpo ? [{ ...rpo, note: `${rpo.note}${caveat}` }] : []),
       ...buildFigures({ ...report, openedAt, keys }),
     ],
     loss: { verdict: 'since-backup', ...(dataFrom && { recoveryPoint: dataFrom }) },
@@ -171,4 +174,4 @@ const buildTimingFigures = ({ dataFrom, openedAt, closedAt }: RestoreReport): Re
 export const describeRestoreLoss = (dataFrom: Loss['recoveryPoint']): string =>
   dataFrom === undefined
     ? 'The cache started empty: no backup was loaded. It has none of the earlier keys.'
-    : `The cache contains data as of ${formatDateAndTime(dataFrom)}. It lacks all later writes to the old cluster, including any after the cutover. Keys that were deleted later have reappeared.`;
+    : `The cache contains data as of ${formatDateAndTime(dataFrom)}. It lacks all later writes to the old cluster, including any after the cutover. Any keys that were deleted later have reappeared.`;

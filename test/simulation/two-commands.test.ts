@@ -103,3 +103,10 @@ test('status offers a rollback despite a newer backup, but not once the current 
     await gdf('gdf backup catalog --accept');
     expect((await gdf('gdf status catalog')).text).not.toContain('waiting for a cutover');
   }));
+
+test('the report of a planned move does not assume that the writers kept running', () =>
+  told('spares', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    expect(await gdf(`gdf move --region ${away} --writers-stopped`)).toMatchObject({ status: 0 });
+    expect((await readReport(gdf)).figures[0]?.note).toMatch(/unless the writers were stopped/);
+  }));
