@@ -69,6 +69,7 @@ const buildJointSections = (creation: RunRecord, cutover: RunRecord): RestoreSec
     ...listNotes(report).filter((_, index) => !hasNoteCode(report, { index, codes })),
   ];
   const isPlannedMove = asked?.keepClients && asked.backup && servedBy && report.servedBy;
+  // Codes belong to notes by their position, which has changed.
   const output = { ...report, notes, codedNotes: [], backup, ...(!isPlannedMove && { outcome: 'restored' }) };
   const downSince = report.servedBy === undefined ? state?.restore.downSince : undefined;
   const rpo = dataFrom && buildRpoFigure(dataFrom, { downSince, movedAt: report.closedAt });
