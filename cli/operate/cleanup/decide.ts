@@ -263,7 +263,7 @@ const listReasonsToName = (
   return [{ action: idleMs < minIdleMs ? 'wait' : 'skip', code: 'MoreKeys', ...surplus }];
 };
 
-/** The health checks leave a cluster within this time after a cutover. */
+/** The health checks leave a cluster within this time after a cutover, unless its Region is down or cut off. */
 const lastCheckMs = 2 * minuteMs;
 
 /** Whether the cluster's latest metrics show commands that the cutover does not explain. */
