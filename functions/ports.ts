@@ -17,6 +17,7 @@ import type {
 import type { Channel } from './contract/names.ts';
 import type { Page } from './contract/page.ts';
 import type { DatastoreName, Region } from './contract/region.ts';
+import type { SharedIncident } from './contract/shared-incidents.ts';
 import type { Credentials, TouchRequest, TouchResponse } from './contract/touch.ts';
 import type { WitnessRequest, WitnessResponse } from './contract/witness.ts';
 import type {
@@ -208,6 +209,8 @@ export interface Functions {
    * Returns the latest game day pause that another Region has recorded. Undefined if its version does not report this.
    */
   readonly getGameDayPause: (region: Region, datastore: DatastoreName) => Promise<GameDayPause | undefined>;
+  /** Lists another Region's open incidents that this one may rely on. Empty if its version does not report them. */
+  readonly listSharedIncidents: (region: Region) => Promise<readonly SharedIncident[]>;
   /**
    * Returns this Region's unreserved Lambda concurrency, which is the account's limit for functions without reserved
    * concurrency. Undefined if Lambda does not report it.

@@ -31,8 +31,8 @@ export const functions: Adapter<Functions> = (runtime) => {
     return schema.parse(response);
   };
   const [sharedQueries, sharedTriggers] = [deduplicateCalls<RegionInfo>(), deduplicateCalls<unknown>()];
-  const queryReconcile = (otherRegion: Region, datastore?: string): Promise<RegionInfo> => {
-    const request: ReconcileRequest = { about: 'deployment', datastore };
+  const queryReconcile = (otherRegion: Region, query: ReconcileRequest = {}): Promise<RegionInfo> => {
+    const request: ReconcileRequest = { about: 'deployment', ...query };
     return sharedQueries([otherRegion, request], () =>
       invoke({ in: otherRegion, name: deploymentNames(config).reconcile }, request, RegionInfo),
     );
@@ -79,9 +79,12 @@ export const functions: Adapter<Functions> = (runtime) => {
       (await queryReconcile(otherRegion)).announces?.includes(datastore) ?? false,
     usesClockEpochs: async (otherRegion) => (await queryReconcile(otherRegion)).datesMoves ?? false,
     listFailoverBlockers: async (otherRegion, datastore) =>
-      (await queryReconcile(otherRegion, datastore)).obstacles ?? [],
-    getIneligibilityReason: async (otherRegion, datastore) => (await queryReconcile(otherRegion, datastore)).inability,
-    getGameDayPause: async (otherRegion, datastore) => (await queryReconcile(otherRegion, datastore)).gameDayPause,
+      (await queryReconcile(otherRegion, { datastore })).obstacles ?? [],
+    getIneligibilityReason: async (otherRegion, datastore) =>
+      (await queryReconcile(otherRegion, { datastore })).inability,
+    getGameDayPause: async (otherRegion, datastore) => (await queryReconcile(otherRegion, { datastore })).gameDayPause,
+    listSharedIncidents: async (otherRegion) =>
+      (await queryReconcile(otherRegion, { incidents: true })).incidents ?? [],
 
     concurrency: async () => {
       const { AccountLimit } = await client(region, 'here').send(new GetAccountSettingsCommand({}));

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { FailoverBlocker, GameDayPause } from './journal.ts';
 import { DatastoreName } from './region.ts';
+import { SharedIncident } from './shared-incidents.ts';
 
 /*
  * The requests that a Region sends to `Reconcile` in another Region, and the responses. Calls to the other functions
@@ -28,6 +29,8 @@ export const ReconcileRequest = ReconcileTrigger.extend({
   about: z.enum(['deployment', 'paging']).optional(),
   /** The user who requested the test page. */
   by: z.string().max(200).optional(),
+  /** With `deployment`: also report the open incidents. */
+  incidents: z.boolean().optional(),
 });
 export type ReconcileRequest = z.infer<typeof ReconcileRequest>;
 
@@ -45,5 +48,7 @@ export const RegionInfo = z.object({
   inability: z.string().optional(),
   /** The latest game day pause that this Region has recorded for the requested datastore. Absent up to 0.4.0. */
   gameDayPause: GameDayPause.optional(),
+  /** The open incidents that another Region may rely on, if requested. Absent up to 0.7.0. */
+  incidents: z.array(SharedIncident).readonly().optional(),
 });
 export type RegionInfo = z.infer<typeof RegionInfo>;

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { Instant } from './region.ts';
 
-/** An open pager incident that covers the outages of several caches in one unreachable Region. */
+/** An open pager incident that covers the outages of several caches in one Region. */
 const GroupedIncident = z.object({
   /** Identifies the incident in its dedup key and in the subjects of its pages. */
   since: Instant,
@@ -10,5 +10,5 @@ const GroupedIncident = z.object({
 });
 export type GroupedIncident = z.infer<typeof GroupedIncident>;
 
-/** The journal record for one other Region, oldest first. It is only read by the Region that writes it. */
+/** The journal record for the caches in one Region, oldest first. It is only read by the Region that writes it. */
 export const GroupedIncidents = z.array(GroupedIncident);

@@ -6,6 +6,7 @@ import { Fence, FenceChanges } from './fence.ts';
 import { AvailabilityGaps } from './gaps.ts';
 import { Acknowledgement } from './operator-parameters.ts';
 import { DatastoreName, Instant, Region } from './region.ts';
+import { IncidentRole } from './shared-incidents.ts';
 import { CacheTimeout } from './touch.ts';
 
 /**
@@ -138,7 +139,14 @@ export const Outage = z.object({
   /** The value of `servedSince` before the current recurrence. It is restored if the recurrence ends without a page. */
   servedBefore: Instant.optional(),
   /** The notifications that were sent, oldest first. `isQuiet`: the page did not open an incident. */
-  told: z.array(z.object({ topic: z.string().max(500), at: Instant, isQuiet: z.boolean().optional() })),
+  told: z.array(
+    z.object({
+      topic: z.string().max(500),
+      at: Instant,
+      isQuiet: z.boolean().optional(),
+      incident: IncidentRole.optional(),
+    }),
+  ),
   /** The dedup keys of the outage's open incidents. Absent if its pages were sent by release 0.2.0. */
   incidents: z.array(z.string()).readonly().optional(),
   /** The most severe state in the last few minutes, when it began, and when it eased. `gravity` is the severity. */
@@ -284,6 +292,7 @@ export const ActiveAlert = z.object({
   firstSeenAt: Instant.optional(),
   lastSeenAt: Instant,
   pagedAt: Instant.optional(),
+  incident: IncidentRole.optional(),
 });
 export type ActiveAlert = z.infer<typeof ActiveAlert>;
 

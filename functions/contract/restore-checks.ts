@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { Engine, Limits } from './manifest.ts';
 import { Instant } from './region.ts';
+import { IncidentRole } from './shared-incidents.ts';
 
 /**
  * Restore readiness information that is collected in advance. These items are stored in the recovery Region's journal.
@@ -18,6 +19,7 @@ export const RestoreFinding = z.object({
   /** The times at which the finding was first detected and last paged. Only stored in the journal. */
   since: Instant.optional(),
   pagedAt: Instant.optional(),
+  incident: IncidentRole.optional(),
 });
 export type RestoreFinding = z.infer<typeof RestoreFinding>;
 

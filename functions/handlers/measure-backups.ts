@@ -9,13 +9,19 @@ import { prerequisites } from '../aws/prerequisites.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import { listRegionCaches } from '../backups/catalog.ts';
-import { checkRestoreReadiness, type RestoreReadinessPorts } from '../backups/io/check-restore-readiness.ts';
+import {
+  checkRestoreReadiness,
+  passIntervalMs,
+  type RestoreReadinessPorts,
+} from '../backups/io/check-restore-readiness.ts';
 import { shareReads } from '../backups/io/read-prerequisites.ts';
 import type { Settings } from '../contract/settings.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
-import { clock, meter } from '../middleware/runtime.ts';
+import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
+import { shareIncidents } from '../paging/io/shared-incidents.ts';
+import type { Ports } from '../ports.ts';
 import { settleAll } from '../state/io/settle-all.ts';
 
 /** No input field controls what is deleted. */
@@ -27,13 +33,14 @@ const Input = z.object({ source: z.string().optional() });
  * configured restore, and then publishes and returns the age in hours of the data in the latest complete backup.
  */
 export const measureBackups =
-  (ports: RestoreReadinessPorts, settings: Settings) =>
+  (ports: RestoreReadinessPorts & Pick<Ports, 'log'>, settings: Settings) =>
   ({ source }: z.infer<typeof Input> = {}): Promise<Record<string, number | undefined>> => {
     const caches = listRegionCaches(settings.config, settings.region);
     const isForced = source !== 'aws.scheduler';
     const passPorts = { ...ports, prerequisites: shareReads(ports.prerequisites) };
+    const sharedIncidents = shareIncidents(ports, settings, passIntervalMs);
     return settleAll(caches, (name, cache) =>
-      checkRestoreReadiness(passPorts, settings, { name, cache, isOnDemand: isForced }),
+      checkRestoreReadiness(passPorts, settings, { name, cache, isOnDemand: isForced, sharedIncidents }),
     );
   };
 
@@ -45,6 +52,7 @@ export const measureBackupsStep = step(
     executions,
     functions,
     journal,
+    log,
     meter,
     objects,
     pager,

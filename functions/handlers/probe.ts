@@ -15,6 +15,7 @@ import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
+import { shareIncidents } from '../paging/io/shared-incidents.ts';
 import type { Ports } from '../ports.ts';
 import { watchPasses } from '../reconcile/io/watch-passes.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../shared/call-result.ts';
@@ -86,8 +87,9 @@ export const probe =
           : runCheckSeries(ports, target, { timer: { by: 'probe' }, maxChecks: checkLimit }),
       ),
     );
+    const watchContext = { deployment: config, sharedIncidents: shareIncidents(ports, { config, region }) };
     if (scheduledAt !== undefined)
-      await Promise.all(datastores.map((target) => watchPasses(ports, { ...target, deployment: config })));
+      await Promise.all(datastores.map((target) => watchPasses(ports, { ...target, ...watchContext })));
     return checkCount;
   };
 

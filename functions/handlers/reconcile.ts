@@ -20,7 +20,9 @@ import { observeDatastore } from '../health/io/gather.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
+import { listIncidentsForOtherRegions } from '../paging/io/incident-leases.ts';
 import { pager } from '../paging/io/pager.ts';
+import { shareIncidents } from '../paging/io/shared-incidents.ts';
 import { sendTestPage } from '../paging/io/test-page.ts';
 import { buildReconcileFailingPage } from '../paging/pages/unavailable.ts';
 import { buildPrimaryRow } from '../paging/primary-row.ts';
@@ -81,7 +83,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   };
 
   return async (
-    { about, by: requestedBy, follow: isFollowUp, datastore: requestedDatastore }: ReconcileRequest,
+    { about, by: requestedBy, follow: isFollowUp, datastore: requestedDatastore, incidents }: ReconcileRequest,
     { requestId }: Invocation,
   ): Promise<Record<string, string> | RegionInfo | PagingTest> => {
     if (about === 'paging')
@@ -99,13 +101,15 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
       return buildRegionInfo(settings, {
         state,
         gameDayPause: valueOrUndefined(incident)?.gameDayPause,
+        incidents: incidents ? await listIncidentsForOtherRegions(ports, settings) : undefined,
         now: ports.clock.now().getTime(),
       });
     }
     const datastores = listDatastoresInRegion(settings.config, settings.region).filter(
       ([name]) => requestedDatastore === undefined || name === requestedDatastore,
     );
-    return settleAll(datastores, (name, datastore) => runPass({ settings, name, datastore, requestId, isFollowUp }));
+    const invocation = { settings, requestId, isFollowUp, sharedIncidents: shareIncidents(ports, settings) };
+    return settleAll(datastores, (name, datastore) => runPass({ ...invocation, name, datastore }));
   };
 };
 

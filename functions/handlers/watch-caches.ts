@@ -23,6 +23,7 @@ import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
+import { shareIncidents } from '../paging/io/shared-incidents.ts';
 import { settleAll } from '../state/io/settle-all.ts';
 
 const Input = z.object({});
@@ -37,11 +38,12 @@ export const watchCaches = (ports: WatchPorts, settings: Settings) => {
     const sharedPorts = { ...ports, journal: memory.journal, restores: memoiseRestoreLists(ports.restores) };
     const caches = listRegionCaches(settings.config, settings.region);
     const isGrouped = settings.config.fewerWakes === 'grouped' && caches.length > 1;
-    const batch: PageBatch | undefined = isGrouped ? { outages: [], moves: [] } : undefined;
+    const batch: PageBatch | undefined = isGrouped ? { outages: [], timeouts: [], moves: [] } : undefined;
+    const sharedIncidents = shareIncidents(ports, settings);
     return settleAll(caches, (name) => {
       const cacheEntry = getBackedUpEntry(settings, name);
       return cacheEntry.kind === 'cache'
-        ? watchCache(sharedPorts, { ...cacheEntry, config: settings.config, batch, memory })
+        ? watchCache(sharedPorts, { ...cacheEntry, config: settings.config, batch, memory, sharedIncidents })
         : keepTouchCacheWarm(sharedPorts, cacheEntry);
     }).finally(() => batch && pageBatch(ports, settings, batch));
   };

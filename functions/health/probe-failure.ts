@@ -45,7 +45,9 @@ export const hasIncidentForProbeFailure = (
   outage: Outage | undefined,
   activeAlerts: readonly ActiveAlert[] | undefined,
 ): boolean =>
-  hasOpenIncident(outage) || listPagedAlerts(activeAlerts).some(({ reason }) => probeFailureProblems.includes(reason));
+  hasOpenIncident(outage) ||
+  sharesIncident(outage) ||
+  listPagedAlerts(activeAlerts).some(({ reason }) => probeFailureProblems.includes(reason));
 
 /**
  * An outage inherits the incidents of an earlier outage whose end was never paged, so it only counts once it has been
@@ -55,6 +57,10 @@ const hasOpenIncident = (outage: Outage | undefined): boolean =>
   outage?.downSince !== undefined &&
   Boolean(outage.incidents?.length) &&
   outage.told.some(({ at, isQuiet }) => !isQuiet && at >= outage.since);
+
+/** `Reconcile` checks in every pass that the other incident is still open, and `Probe` pages if `Reconcile` stops. */
+const sharesIncident = (outage: Outage | undefined): boolean =>
+  outage?.downSince !== undefined && outage.told.at(-1)?.incident === 'shared';
 
 /**
  * Each of these problems opens an incident, and reports that this Region's cache or role cannot be read, that a shard

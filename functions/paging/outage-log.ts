@@ -1,4 +1,5 @@
 import type { Outage, ReconcileMemory } from '../contract/journal.ts';
+import type { IncidentRole } from '../contract/shared-incidents.ts';
 import { getProblemDefinition } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 
@@ -147,19 +148,21 @@ interface NewPage {
   readonly incidents?: Outage['incidents'];
   /** The page did not open an incident. */
   readonly isQuiet?: boolean;
+  readonly incident?: IncidentRole | undefined;
 }
 
 /** Adds a page to the outage record, and starts a new record if there is none. */
 export const recordOutagePage = (
   previous: Outage | undefined,
-  { topic, now, since, replaced, incidents, isQuiet }: NewPage,
+  { topic, now, since, replaced, incidents, isQuiet, incident }: NewPage,
 ): Outage => {
   const beganAt = since ?? (isFailureTopic(topic) ? now : undefined);
   const outage =
     previous && !beganAfterRecovery(previous, beganAt)
       ? previous
       : beginOutage(previous, { since: beganAt ?? now, now });
-  const pagesSent = [...outage.told, { topic, at: toIsoString(now), ...(isQuiet && { isQuiet }) }].slice(-maxPages);
+  const newPage = { topic, at: toIsoString(now), ...(isQuiet && { isQuiet }), ...(incident && { incident }) };
+  const pagesSent = [...outage.told, newPage].slice(-maxPages);
   const isResolution = topic === 'over';
   // Only one page is sent when the old primary rejoins. If the outage recurs and is resolved again, do not wait for
   // that Region a second time.

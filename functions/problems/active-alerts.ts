@@ -1,5 +1,6 @@
 import type { ActiveAlert, FailoverBlocker, ReconcileMemory } from '../contract/journal.ts';
 import { truncateLine } from '../contract/sanitise-line.ts';
+import type { IncidentRole } from '../contract/shared-incidents.ts';
 import { dayMs, getTimestampAgeMs, hourMs, minuteMs } from '../shared/time.ts';
 import {
   getAlertName,
@@ -77,7 +78,15 @@ export const reviewAlerts = <T extends Problem>(
     const pagedAt =
       getProblemDefinition(problem).isEvent && existing?.detail !== detail ? undefined : existing?.pagedAt;
     const wasPaged = pagedAt !== undefined && getAgeMs(pagedAt) < (isPagedDaily(problem) ? dayMs : repeatMs);
-    const entry = { reason, firstSeenAt, lastSeenAt: at, detail, ...(pagedAt && { pagedAt }) };
+    const incident = existing?.incident;
+    const entry = {
+      reason,
+      firstSeenAt,
+      lastSeenAt: at,
+      detail,
+      ...(pagedAt && { pagedAt }),
+      ...(incident && { incident }),
+    };
     return { problem, entry, isDue: hasPersisted && !wasPaged };
   });
   return {
@@ -95,6 +104,17 @@ export const markPaged = (alerts: readonly ActiveAlert[], name: string, now: Dat
   const entry = alerts.find(({ reason }) => reason === name) ?? { reason: name, firstSeenAt: at, lastSeenAt: at };
   return [...alerts.filter((alert) => alert !== entry), { ...entry, pagedAt: at }];
 };
+
+/** Records whether a problem's last page has its own incident or shares one. */
+export const withIncidentRole = (
+  alerts: readonly ActiveAlert[],
+  name: string,
+  role: IncidentRole | undefined,
+): ActiveAlert[] =>
+  alerts.map((alert) => {
+    const { incident: _, ...rest } = alert;
+    return alert.reason === name ? { ...rest, ...(role && { incident: role }) } : alert;
+  });
 
 /**
  * Returns the last time that a problem was paged. Undefined if it has not been paged, or has been paged as resolved.

@@ -1,3 +1,4 @@
+import { type Cause, causesByProblem, pausedAutomation } from '../paging/causes.ts';
 import { isAwaitingReplacedRegion } from '../paging/outage-log.ts';
 import { getLastPagedAt } from '../problems/active-alerts.ts';
 import type { Problem } from '../problems/problem.ts';
@@ -6,19 +7,22 @@ import type { Observation } from '../state/observation.ts';
 import { getHighestEpochParameter } from '../state/published-parameter.ts';
 import type { AppliedPass } from './pass.ts';
 
-type PassFindings = Pick<AppliedPass, 'problems' | 'observation' | 'state' | 'causes'>;
+type PassFindings = Pick<AppliedPass, 'problems' | 'observation' | 'state'>;
 
 /**
- * With `fewerWakes: 'grouped'`, a problem's first page does not open an incident if its cause has already been
- * reported. If the problem persists, the repeated page does.
+ * With `fewerWakes: 'grouped'`, the first page about the cache that a failover has replaced does not open an incident,
+ * because operators know that it is down. If it stays down, the repeated page does.
  */
 export const withKnownCauses = (pass: PassFindings): readonly Problem[] =>
   pass.problems.map((problem) => {
     const { reason } = problem;
-    const isKnown =
-      (reason === 'StandbyDown' && isReplacedCache(pass)) || (reason === 'NotFollowing' && isPausePaged(pass));
+    const isKnown = reason === 'StandbyDown' && isReplacedCache(pass);
     return isKnown && getLastPagedAt(pass.state, reason) === undefined ? { ...problem, opensIncident: false } : problem;
   });
+
+/** Returns the cause that a datastore's problem may share with other pages. */
+export const getProblemCause = ({ reason }: Problem, pass: Pick<AppliedPass, 'causes'>): Cause | undefined =>
+  reason === 'NotFollowing' && areAllPaused(pass) ? pausedAutomation : causesByProblem[reason];
 
 /** Whether the only standby is the Region that a failover replaced, and it has not returned since. */
 export const isOnlyStandbyReplaced = ({ groups, incident: { outage } }: Observation): boolean =>
@@ -36,12 +40,7 @@ const isReplacedCache = ({ observation }: PassFindings): boolean => {
   );
 };
 
-/**
- * Whether every Region that is out of sync has paged `AutomationOff`. A Region reports a problem to other Regions only
- * after paging it.
- */
-const isPausePaged = ({ causes: { blockers } }: PassFindings): boolean =>
+/** Whether automation is off in every Region that is out of sync. */
+const areAllPaused = ({ causes: { blockers } }: Pick<AppliedPass, 'causes'>): boolean =>
   blockers.size > 0 &&
-  [...blockers.values()]
-    .map((problems) => problems.map(({ reason }) => reason))
-    .every((reasons) => reasons.includes('AutomationOff') && !reasons.includes('NobodyIsPaged'));
+  [...blockers.values()].every((problems) => problems.some(({ reason }) => reason === 'AutomationOff'));

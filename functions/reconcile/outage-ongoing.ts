@@ -53,7 +53,7 @@ export const isPreferredStandby = (observation: Observation, evidence: Evidence)
 /** Returns the page for an ongoing outage, or the reason that this pass does not send one. */
 export const planOngoingOutagePage = (
   pass: AppliedPass,
-  { outage, now, fewerWakes, approveInConsole }: CurrentOutage,
+  { outage, now, fewerWakes, approveInConsole, isCovered }: CurrentOutage,
 ): DuePage | SuppressionReason => {
   const { observation, assessment, state, retrigger, hasPublished } = pass;
   const { policy } = observation.datastore;
@@ -92,8 +92,8 @@ export const planOngoingOutagePage = (
     planGameDayPage(pass, { outage, now, fewerWakes }) ??
     buildOutagePage(pass, { outage, decision, now, approveInConsole });
   if (typeof duePage === 'string') return duePage;
-  if (escalatedAt !== undefined || (duePage.page.opensIncident !== false && isEscalationDue(outage, now)))
-    return { ...duePage, opensNewIncident: true };
+  const lacksIncident = duePage.page.opensIncident !== false && !isCovered && isEscalationDue(outage, now);
+  if (escalatedAt !== undefined || lacksIncident) return { ...duePage, opensNewIncident: true };
   // The failed run's page already says what to do. It still applies while a change is in progress, if nothing new
   // blocks another run, or if this Region cannot determine its role.
   const isUnchanged =

@@ -4,6 +4,7 @@ import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
 import type { Topic } from '../paging/outage-log.ts';
 import type { Page } from '../paging/pages/page.ts';
+import type { SharedIncidents } from '../paging/shared-incidents.ts';
 import type { Ports } from '../ports.ts';
 import type { Problem } from '../problems/problem.ts';
 import type { PlainParameterComparison } from '../publication/plain-copies.ts';
@@ -23,6 +24,7 @@ export interface Pass {
   readonly isFollowUp?: boolean | undefined;
   /** Set if the previous passes failed. */
   readonly failureStreak?: FailureStreak | undefined;
+  readonly sharedIncidents?: SharedIncidents | undefined;
 }
 
 /** The state of a pass after observing. */
@@ -81,6 +83,8 @@ export interface Readiness {
 export interface CurrentOutage extends Pick<Config, 'fewerWakes' | 'approveInConsole'> {
   readonly outage: Outage;
   readonly now: number;
+  /** The last page relies on another's incident, which is still open. */
+  readonly isCovered?: boolean;
 }
 
 /** An outage page that is due now. */

@@ -9,8 +9,8 @@ import { listDatastoresInRegion } from '../state/observation.ts';
 /** Requires every member of `RegionInfo`, so that renaming one on only one side is a compile error. */
 type RegionInfoResponse = { readonly [Member in keyof Required<RegionInfo>]: RegionInfo[Member] };
 
-/** The journal data for the requested datastore, if the request specifies one. */
-interface StoredState extends Pick<RegionInfo, 'gameDayPause'> {
+/** The journal data that the request asks for. */
+interface StoredState extends Pick<RegionInfo, 'gameDayPause' | 'incidents'> {
   readonly state: ReconcileMemory | undefined;
   readonly now: number;
 }
@@ -18,7 +18,7 @@ interface StoredState extends Pick<RegionInfo, 'gameDayPause'> {
 /** Builds the status that this Region reports to another Region. */
 export const buildRegionInfo = (
   { config, region, deployment = 'unknown' }: Pick<Settings, 'config' | 'region' | 'deployment'>,
-  { state, gameDayPause, now }: StoredState,
+  { state, gameDayPause, incidents, now }: StoredState,
 ): RegionInfoResponse => {
   const blockers = listFailoverBlockers(state);
   // `Probe` may have stopped too, in which case this Region cannot page. The primary Region pages instead.
@@ -36,5 +36,6 @@ export const buildRegionInfo = (
     obstacles: blockers.length > 0 ? blockers : undefined,
     inability: findPersistentIneligibility(state, { region, now }),
     gameDayPause,
+    incidents,
   };
 };

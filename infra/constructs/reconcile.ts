@@ -69,8 +69,9 @@ export class Reconcile extends Construct {
 }
 
 /**
- * With `backupsOnly`, there is nothing to reconcile, so the function has no schedule. It sends test pages, and gdf
- * reads the journal's name and the configuration's hash from its environment.
+ * With `backupsOnly`, there is nothing to reconcile, so the function has no schedule. It sends test pages and
+ * reports open incidents to the other Regions. gdf reads the journal's name and the configuration's hash from its
+ * environment.
  */
 export class OnDemandReconcile extends Construct {
   constructor(scope: Construct, id: string, { context: { config }, allow }: GrantProps) {

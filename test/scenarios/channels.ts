@@ -82,7 +82,7 @@ export const channels: readonly Scenario[] = [
       const { topics } = PagingTest.parse(await stage.functions.invoke(preferred, 'Reconcile', { about: 'paging' }));
       expectSame('the test', topics, [
         { channel: 'plain', subscriptions: 1 },
-        { channel: 'pager', subscriptions: 0 },
+        { channel: 'pager', subscriptions: 1 },
         { channel: 'chat', subscriptions: 0 },
       ]);
       expectSame('open after the test', open(stage).length, 1);

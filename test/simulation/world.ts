@@ -5,6 +5,7 @@ import { parseEmbeddedMetrics } from '../../sandbox/aws/services/cloudwatch/put-
 import type { Dynamodb } from '../../sandbox/aws/services/dynamodb.ts';
 import type { NewCluster } from '../../sandbox/aws/services/elasticache.ts';
 import { createLogs } from '../../sandbox/aws/services/logs.ts';
+import type { Sns } from '../../sandbox/aws/services/sns.ts';
 import type { Clock } from '../../sandbox/clock.ts';
 import { type DeployedStack, type Targets, TrustPolicies } from '../../sandbox/cloudformation.ts';
 import { FaultPlan } from '../../sandbox/faults.ts';
@@ -189,6 +190,10 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
   await populate(services, { config, layout, passwords });
   const targets = { ...services, lambda, trusts: new TrustPolicies(), policies: new Map<string, unknown>() };
   const stacks = await deploy(targets);
+  subscribePagers(
+    services.sns,
+    stacks.flatMap(({ resources }) => resources),
+  );
   return {
     config,
     layout,
@@ -245,3 +250,9 @@ const cachesOf = (config: Config) => [...listPlannedDatastores(config), ...listP
  */
 const passwordsOf = (config: Config, random: () => number): Map<string, string> =>
   new Map(cachesOf(config).flatMap(({ name, authToken }) => (authToken ? [[name, uuidOf(random)]] : [])));
+
+/** The stories read their incidents from the pager topics, so each has a subscriber, as the checklist asks. */
+const subscribePagers = (sns: Sns, resources: readonly { readonly ref: string }[]): void => {
+  for (const { ref: arn } of resources.filter(({ ref }) => /^arn:aws:sns:.*failover-pager$/.test(ref)))
+    sns.subscribe(arn, { protocol: 'https', endpoint: 'https://pager.example.com' });
+};

@@ -136,6 +136,7 @@ export interface People {
   readonly deleteEpochRecord: () => Promise<void>;
   /** Overwrites any parameter; undefined removes it. */
   readonly putParameter: (region: string, name: string, value: string | undefined, type?: string) => Promise<void>;
+  readonly unsubscribePager: (region: string) => void;
   /** Overwrites a Region's secret with a text, which should be JSON. */
   readonly putSecret: (region: string, text: string) => void;
 }

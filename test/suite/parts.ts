@@ -37,6 +37,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/ready-predicts.test.ts',
     'test/simulation/restore-all.test.ts',
     'test/simulation/restore-several.test.ts',
+    'test/simulation/shared-incidents.test.ts',
     'test/simulation/split-services.test.ts',
     'test/simulation/overview.test.ts',
     'test/simulation/restored-cluster.test.ts',

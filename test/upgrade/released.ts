@@ -9,6 +9,9 @@ import { type Code, loadHandlers } from '../simulation/functions/handlers.ts';
 /** Later versions must be able to read what a release stored, and must work alongside Regions that still run it. */
 export const lastRelease = 'c108f51f';
 
+/** Does not tell other Regions which incidents are open. */
+export const eighthRelease = 'c80d5e12';
+
 /** Uses wildcards in every large unnamed stack, even with `compact`. */
 export const seventhRelease = 'c6d9ecbf';
 

@@ -83,6 +83,8 @@ const evaluateWithoutOutage = (
       ({ region }) =>
         ({ ...buildUnavailableGroup(region, 'the parameter was edited manually'), mayBeHighest: true }) as const,
     );
+  if (rejectsHealthChecks(activeRegion))
+    return { state: 'unknown', detail: 'the cache is rejecting the health checks', groups: editedGroups };
   if (isCacheUnmonitored(activeRegion, now))
     return { state: 'unknown', detail: describeUnmonitored(activeRegion), groups: editedGroups };
   const differences = listCacheDifferences(regions);
@@ -137,7 +139,11 @@ const buildUnavailableGroup = (name: Region, errorSuffix: string): ClientGroup =
   reason: errorSuffix,
 });
 
-const appearsHealthy = (region: CacheRegion): boolean => region.notes.outcome === 'answered' && isAvailable(region);
+const appearsHealthy = (region: CacheRegion): boolean =>
+  region.notes.outcome === 'answered' && isAvailable(region) && !rejectsHealthChecks(region);
+
+export const rejectsHealthChecks = (region: CacheRegion): boolean =>
+  listCacheDifferences([region]).includes('PrimaryOutOfReach');
 
 const isAvailable = ({ cluster }: CacheRegion): boolean => {
   const status = valueOrUndefined(cluster)?.status;

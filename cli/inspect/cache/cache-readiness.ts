@@ -46,7 +46,7 @@ import { toWarningNote } from '../../output/notes.ts';
 import { gdf } from '../../output/programs.ts';
 import { formatLocations, type Line, warning } from '../../output/text.ts';
 import { type Conclusion, type Finding, type LastCheck, type Row, withPasswordCopyHints } from '../readiness/rows.ts';
-import { describeCacheClients, findCacheOutage, isCacheWritable } from './cache-clients.ts';
+import { describeCacheClients, findCacheOutage, isCacheWritable, rejectsHealthChecks } from './cache-clients.ts';
 import { findClusterView, findCurrentCluster, findLastKeyCount, listObservedClusters } from './cache-clusters.ts';
 import { hasOngoingWrites, listOldClusterFindings } from './old-clusters.ts';
 import {
@@ -234,10 +234,14 @@ const findLinkFailure = (region: Region, { regions }: CacheState): string | unde
 };
 
 /** Only the recovery Region can report that the active Region is down. */
-const findMonitoringFailure = (source: CacheRegion, { sourceDatastore, now }: CacheState): string | undefined =>
-  sourceDatastore === undefined && isCacheUnmonitored(source, now)
+const findMonitoringFailure = (source: CacheRegion, { sourceDatastore, now }: CacheState): string | undefined => {
+  if (sourceDatastore !== undefined) return undefined;
+  if (rejectsHealthChecks(source))
+    return 'the cache is rejecting the health checks, so this Region might not report an outage. See PrimaryOutOfReach in the runbook.';
+  return isCacheUnmonitored(source, now)
     ? 'the caches-unwatched alarm is not OK, so this Region might not report an outage. See that alarm in the runbook.'
     : undefined;
+};
 
 /** Finds changes to the cache since its latest backup that a restore would not reproduce. */
 const listChangeFindings = (

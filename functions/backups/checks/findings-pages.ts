@@ -14,11 +14,6 @@ interface PageContext {
   readonly region: Region;
   /** The cache, or the datastore that it is a copy of, if the journal does not rule out an outage. */
   readonly mayBeDown?: string | undefined;
-  /**
-   * With `fewerWakes: 'grouped'`, in the active cluster's Region. A password that the cluster rejects also fails the
-   * health checks there, so `caches-unwatched` has opened an incident for it.
-   */
-  readonly isLockoutPaged?: boolean;
 }
 
 const getVerdict = ({ mayBeDown }: PageContext): Page['clients'] => ({ state: mayBeDown ? 'unchecked' : 'unaffected' });
@@ -31,8 +26,6 @@ export const buildFindingsPage = (context: PageContext, problem: PersistentFindi
   // gdf does not start a restore in a Region that has no restore settings.
   const isConfigured = !findings.some(({ subject }) => subject === 'refuge');
   const isPasswordRejected = findings.some(({ subject }) => subject === 'password');
-  // If the problem persists, the repeated page opens an incident.
-  const isKnownCause = context.isLockoutPaged && findings.every((item) => item.subject === 'password' && !item.pagedAt);
   return {
     kind: 'difference',
     datastore: cache,
@@ -54,7 +47,7 @@ export const buildFindingsPage = (context: PageContext, problem: PersistentFindi
         : [],
     runbookSections: [reason],
     opensKey: `DIFFERENCE/${reason}`,
-    opensIncident: opensIncident(problem) && !isKnownCause,
+    opensIncident: opensIncident(problem),
   };
 };
 

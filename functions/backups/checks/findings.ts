@@ -225,7 +225,12 @@ export const toActiveAlerts = (
     .filter(
       ([reason]) => !persistent.some((item) => item.reason === reason && item.findings.some((entry) => !entry.pagedAt)),
     )
-    .map(([reason, [first]]) => ({ reason, lastSeenAt: lastPassAt, pagedAt: first?.pagedAt }));
+    .map(([reason, [first]]) => ({
+      reason,
+      lastSeenAt: lastPassAt,
+      pagedAt: first?.pagedAt,
+      incident: first?.incident,
+    }));
 
 /**
  * Returns the findings to store, with the time at which each was paged. Includes resolved findings whose resolution has
@@ -244,8 +249,8 @@ export const withPageTimes = (
     (item) => item.pagedAt && findAlert(item) && findAlert(item)?.detail === undefined,
   );
   const updatedFindings = findings.map((item) => {
-    const pagedAt = hasPersisted(item, now) ? findAlert(item)?.pagedAt : undefined;
-    return pagedAt ? { ...item, pagedAt } : item;
+    const { pagedAt, incident } = { ...(hasPersisted(item, now) && findAlert(item)) };
+    return pagedAt ? { ...item, pagedAt, incident } : item;
   });
   return [...pendingResolution, ...updatedFindings];
 };

@@ -3,7 +3,10 @@ import type { ObservedCacheOutage } from '../watch/observed-outage.ts';
 
 /** With `fewerWakes: 'grouped'`, a pass collects the pages that may share an incident and sends them when it ends. */
 export interface PageBatch {
+  /** The caches whose Region is not responding. */
   readonly outages: DeferredOutage[];
+  /** The caches in this Region to which connections time out. */
+  readonly timeouts: DeferredOutage[];
   readonly moves: DeferredMove[];
 }
 
@@ -13,7 +16,7 @@ export interface PageBatch {
  */
 export type SendPage = (options: { readonly isQuiet: boolean }) => Promise<unknown>;
 
-/** A cache whose Region is not responding. */
+/** A cache whose outage may have the same cause as others. */
 export interface DeferredOutage {
   readonly name: string;
   readonly downSince: string;

@@ -1,7 +1,7 @@
 import type { GroupedIncident } from '../../contract/grouped-incidents.ts';
 import type { Outage } from '../../contract/journal.ts';
 
-/** A cache whose Region is not responding. */
+/** A cache whose Region is not responding, or to which connections time out. */
 export interface UnreachableCache {
   readonly name: string;
   readonly downSince: string;

@@ -17,7 +17,7 @@ import { getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
 import { formatKeyCount, hasFarFewerKeys } from '../restore/compare-clusters.ts';
 import type { CompletedCacheMove } from '../watch/cache-pages.ts';
 
-/** The Region that sends the page, and the other Region of the affected caches. */
+/** The Region that sends the page, and the other Region of the affected caches. For timeouts, they are the same. */
 export interface RegionPair {
   readonly localRegion: Region;
   readonly remoteRegion: Region;
@@ -38,7 +38,7 @@ interface RegionOutage {
   readonly now: Date;
 }
 
-const runbookSections = ['A lost Region'] as const;
+export const isLocal = ({ localRegion, remoteRegion }: RegionPair): boolean => localRegion === remoteRegion;
 
 /** The page for an unresponsive Region that hosts several caches. */
 export const buildRegionDownPage = (pair: RegionPair, { incident, caches, now }: RegionOutage): Page => {
@@ -66,6 +66,18 @@ export const buildRegionDownPage = (pair: RegionPair, { incident, caches, now }:
     opensKey: getDedupKey(pair, incident),
   };
 };
+
+/** The page for several caches in this Region to which connections time out. They probably share a security group. */
+export const buildTimeoutsPage = (pair: RegionPair, { incident, caches, now }: RegionOutage): Page => ({
+  ...getIncidentFields(pair, incident),
+  kind: 'began',
+  caches: caches.map(({ name }) => name),
+  headline: 'connections time out',
+  clients: { state: 'unserved', detail: `test writes in ${pair.localRegion} failed`, timeout: 'connect' },
+  action: advice`Check that the caches' security groups allow their ports from the groups in network.${pair.localRegion}.securityGroups, and add any missing rule. To see whether they still receive writes, and what to do if they have failed, run: ${gdf('status')}`,
+  facts: caches.map((cache) => `${cache.name}: ${describeBackupAge(cache, { ...pair, now })}.`),
+  opensKey: getDedupKey(pair, incident),
+});
 
 /** The page that is sent when the outage has ended for all the listed caches. */
 export const buildRegionResolvedPage = (pair: RegionPair, incident: GroupedIncident): Page => ({
@@ -109,8 +121,13 @@ export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly Compl
   };
 };
 
-const getIncidentFields = ({ localRegion }: RegionPair, { since }: GroupedIncident) =>
-  ({ datastore: undefined, region: localRegion, outage: since, runbookSections }) satisfies Partial<Page>;
+const getIncidentFields = (pair: RegionPair, { since }: GroupedIncident) =>
+  ({
+    datastore: undefined,
+    region: pair.localRegion,
+    outage: since,
+    runbookSections: [isLocal(pair) ? 'Restore a cache' : 'A lost Region'],
+  }) satisfies Partial<Page>;
 
 const getDedupKey = (pair: RegionPair, { since }: GroupedIncident): AlertKey => `ALARM/${buildScopedKey(pair, since)}`;
 

@@ -8,6 +8,7 @@ import type { RestoreCheck, RestoreFinding } from '../../contract/restore-checks
 import type { Settings } from '../../contract/settings.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';
 import { isOngoing } from '../../paging/outage-log.ts';
+import type { SharedIncidents } from '../../paging/shared-incidents.ts';
 import { isBlocking } from '../../problems/problem.ts';
 import { attempt, isDenial, valueOrUndefined } from '../../shared/call-result.ts';
 import { hourMs, minuteMs } from '../../shared/time.ts';
@@ -26,6 +27,7 @@ import {
   trackFindings,
   withPageTimes,
 } from '../checks/findings.ts';
+import { getFindingsCause, getFindingsStart } from '../checks/findings-cause.ts';
 import { buildFindingsPage, buildFindingsResolvedPage } from '../checks/findings-pages.ts';
 import { checkRecoveryRegionClusters, recoveryRegionSubjects } from '../checks/recovery-region.ts';
 import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
@@ -62,9 +64,10 @@ interface CheckedCache {
   readonly cache: BackedUpCache;
   /** Run every check, even if the last one was a moment ago. */
   readonly isOnDemand: boolean;
+  readonly sharedIncidents?: SharedIncidents | undefined;
 }
 
-const passIntervalMs = 5 * minuteMs;
+export const passIntervalMs = 5 * minuteMs;
 /** Short enough that a check runs every hour and each `backup-age` period gets a data point. */
 const checkIntervalMs = 52 * minuteMs;
 
@@ -83,7 +86,7 @@ export const checkRestoreReadiness = async (
   settings: Settings,
   cacheEntry: CheckedCache,
 ) => {
-  const { name, cache, isOnDemand } = cacheEntry;
+  const { name, cache, isOnDemand, sharedIncidents } = cacheEntry;
   const { region } = settings;
   const entry = getBackedUpEntry(settings, name);
   const isCopy = entry.kind === 'copy';
@@ -128,11 +131,15 @@ export const checkRestoreReadiness = async (
   const findings = trackFindings(previousFindings, { findings: currentFindings, now });
   const mayPage = findings.length + previousFindings.length > 0;
   const mayBeDown = mayPage ? await findPossibleOutage(ports, isCopy ? entry.datastore : name) : undefined;
-  const isLockoutPaged = settings.config.fewerWakes === 'grouped' && !isCopy && inUse.region === region;
   await pageFindings(
     ports,
-    { datastore: name, region, mayBeDown, isLockoutPaged },
-    { previous, current: { ...after, findings }, due: listPageableFindings(findings, passwordFindings) },
+    { datastore: name, region, mayBeDown },
+    {
+      previous,
+      current: { ...after, findings },
+      due: listPageableFindings(findings, passwordFindings),
+      sharedIncidents,
+    },
   );
   if (cache.restore[region]) await archiveRestoreRecords(ports, settings, name);
   return checkResult?.ageHours;
@@ -257,7 +264,7 @@ const checkRecoveryRegion = async (
   });
 };
 
-interface CheckUpdate {
+interface CheckUpdate extends Pick<CheckedCache, 'sharedIncidents'> {
   readonly previous: RestoreCheck | undefined;
   readonly current: RestoreCheck;
   /** The findings in `current` that may be paged. */
@@ -268,7 +275,7 @@ interface CheckUpdate {
 const pageFindings = (
   ports: RestoreReadinessPorts,
   context: Parameters<typeof buildFindingsPage>[0],
-  { previous, current, due }: CheckUpdate,
+  { previous, current, due, sharedIncidents }: CheckUpdate,
 ): Promise<void> => {
   const now = ports.clock.now();
   const persistent = groupPersistentFindings(due, now);
@@ -288,6 +295,9 @@ const pageFindings = (
       if (JSON.stringify(check) !== storedJson) await saveLastCheck(ports.journal, context.datastore, check);
       storedJson = JSON.stringify(check);
     },
+    sharedIncidents,
+    getCause: getFindingsCause,
+    getStart: getFindingsStart,
     buildPage: (problem) => buildFindingsPage(context, problem),
     buildResolutionPage: (reasons, remaining) => buildFindingsResolvedPage(context, reasons, remaining),
   });

@@ -8,6 +8,7 @@ import type { Region } from '../../contract/region.ts';
 import { listOpenIncidents } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { recordOutagePage } from '../../paging/outage-log.ts';
+import type { SharedIncidents } from '../../paging/shared-incidents.ts';
 import type { CallResult } from '../../ports.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { minuteMs } from '../../shared/time.ts';
@@ -47,6 +48,7 @@ export interface WatchedCache extends LocalCache {
   readonly batch?: PageBatch | undefined;
   /** Without it, an outage is paged only while the journal works. */
   readonly memory?: OutageMemory | undefined;
+  readonly sharedIncidents?: SharedIncidents | undefined;
 }
 
 type CheckResult = Pick<ObservedCacheOutage, 'availability' | 'inUse' | 'hasUnconfirmed'>;
@@ -99,8 +101,10 @@ export const pageAvailability = async (
     if (outcome === 'answered') memory?.unrecorded.delete(name);
   }
   // This Region cannot check its own cache. The error triggers the `caches-unwatched` alarm, which pages the on-call
-  // engineer.
-  if (availability.state === 'unknown' && published === localRegion) throw new Error(`${name}: ${availability.detail}`);
+  // engineer. With `'grouped'`, `PrimaryOutOfReach` does that if the credentials are the cause.
+  const hasOwnPage = availability.isAuthRejected && watchedCache.config.fewerWakes === 'grouped';
+  if (availability.state === 'unknown' && published === localRegion && !hasOwnPage)
+    throw new Error(`${name}: ${availability.detail}`);
 };
 
 /** An incident left open would suppress the next outage's page. Never rejects. */
@@ -121,7 +125,7 @@ const resolveUnrecordedIncident = (
     }),
   );
 
-/** Sends the due page, or defers it to the batch if the cache's Region is not responding. */
+/** Sends the due page, or defers it to the batch if other caches may be down for the same reason. */
 const pageOutage = async (
   ports: WatchPorts,
   facts: WatchedCache & Omit<ObservedCacheOutage, 'outage'>,
@@ -145,11 +149,15 @@ const pageOutage = async (
           return memory?.getFailure(name) ? withJournalFailure(draft, facts) : draft;
         },
       }));
-  if (batch && to?.downSince && inUse.region !== localRegion && availability.isRegionUnresponsive) {
+  const group =
+    inUse.region === localRegion
+      ? availability.timeout === 'connect' && batch?.timeouts
+      : availability.isRegionUnresponsive && batch?.outages;
+  if (group && to?.downSince) {
     // A stopped restore concerns only this cache, so its page is not deferred.
     const isDeferred = !page?.opensNewIncident && listOpenIncidents(to).length === 0;
     const read = async () => ({ ...facts, ...(options ?? (await readOptions())), outage: to.since });
-    batch.outages.push({ name, downSince: to.downSince, read, send: isDeferred ? send : undefined });
+    group.push({ name, downSince: to.downSince, read, send: isDeferred ? send : undefined });
     if (isDeferred) return;
   }
   await send?.({ isQuiet: false });

@@ -12,6 +12,8 @@ import {
   buildRegionDownPage,
   buildRegionRecoveredPage,
   buildRegionResolvedPage,
+  buildTimeoutsPage,
+  isLocal,
   type ListedCache,
   type RegionPair,
 } from '../grouping/pages.ts';
@@ -22,21 +24,22 @@ type BatchPorts = Pick<BackupPorts, 'clock' | 'journal' | 'log' | 'pager'>;
 type Scope = RegionPair & { readonly settings: Settings };
 
 /**
- * Sends the pages that a pass has deferred, with one incident for the caches of each other Region.
+ * Sends the pages that a pass has deferred, with one incident for the caches of each other Region, and one for
+ * those in this Region that time out.
  *
  * Invariant: a cache's individual page skips its incident only if the pager has just accepted a page that lists the
  * cache.
  */
 export const pageBatch = async (ports: BatchPorts, settings: Settings, batch: PageBatch): Promise<void> => {
   const { config, region: localRegion } = settings;
-  const byRegion = Map.groupBy(listRegionCaches(config, localRegion), ([, cache]) =>
-    getRecoveryRegion(cache, localRegion),
-  );
-  await settleAll([...byRegion], async (otherRegion, caches) => {
-    const scope = { localRegion, remoteRegion: otherRegion, deployment: config.name, settings };
+  const caches = listRegionCaches(config, localRegion);
+  const byRegion = Map.groupBy(caches, ([, cache]) => getRecoveryRegion(cache, localRegion)).set(localRegion, caches);
+  await settleAll([...byRegion], async (region, members) => {
+    const scope = { localRegion, remoteRegion: region, deployment: config.name, settings };
     const sortByConfig = <T extends { readonly name: string }>(entries: readonly T[]): readonly T[] =>
-      caches.flatMap(([name]) => entries.filter((entry) => entry.name === name));
-    const [outages, moves] = [sortByConfig(batch.outages), sortByConfig(batch.moves)];
+      members.flatMap(([name]) => entries.filter((entry) => entry.name === name));
+    const outages = sortByConfig(isLocal(scope) ? batch.timeouts : batch.outages);
+    const moves = isLocal(scope) ? [] : sortByConfig(batch.moves);
     await sendGroupedThenIndividual(ports, outages, () => pageOutages(ports, scope, outages));
     await sendGroupedThenIndividual(ports, moves, () => pageCutovers(ports, scope, moves));
     await resolveEndedIncidents(ports, scope, outages);
@@ -66,7 +69,8 @@ const pageOutages = async (ports: BatchPorts, scope: Scope, outages: readonly De
   const caches = await Promise.all(outages.map(readListedCache));
   // Store the incident before paging, because an incident that is missing from the journal would never be resolved.
   if (!open.includes(incident)) await saveIncidents(ports, scope, [...open, incident]);
-  return (await ports.pager.page(buildRegionDownPage(scope, { incident, caches, now }))) !== 'NotPaged';
+  const buildPage = isLocal(scope) ? buildTimeoutsPage : buildRegionDownPage;
+  return (await ports.pager.page(buildPage(scope, { incident, caches, now }))) !== 'NotPaged';
 };
 
 const pageCutovers = async ({ pager }: BatchPorts, scope: Scope, moves: readonly DeferredMove[]): Promise<boolean> =>
@@ -99,7 +103,7 @@ const readListedCache = async ({ name, read }: DeferredOutage): Promise<ListedCa
   return { name, step: getCacheOutageStep(observation), backup: observation.backup };
 };
 
-const getRecordKey = ({ remoteRegion: otherRegion }: RegionPair): string => `incidents of ${otherRegion}`;
+const getRecordKey = ({ remoteRegion }: RegionPair): string => `incidents of ${remoteRegion}`;
 
 /** A record that cannot be parsed is treated as missing, so that the next outage opens an incident. */
 const readIncidents = async ({ journal }: BatchPorts, pair: RegionPair): Promise<readonly GroupedIncident[]> =>

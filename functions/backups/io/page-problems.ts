@@ -19,11 +19,14 @@ import { detectFlappingCache, updateCacheGaps } from '../watch/flapping.ts';
 import type { CompletedCachePass } from '../watch/plan-problems.ts';
 import {
   findParameterEdits,
+  getCacheProblemCause,
   getRemovedSpare,
   hasUnconfirmedParameter,
+  hasUnreportedLockout,
   listCacheProblems,
   markUnconfirmed,
 } from '../watch/plan-problems.ts';
+import type { WatchedCache } from './notify.ts';
 import { listOldClusterProblems } from './old-clusters.ts';
 
 export type WithConfig = Pick<Settings, 'config'>;
@@ -31,7 +34,10 @@ export type WithConfig = Pick<Settings, 'config'>;
 const unusedFields = { sawItselfSecondary: false, attempts: 0 };
 
 /** Sends a pass's problems to the notifier. Returns whether a parameter is unverified. */
-export const pageCacheProblems = async (ports: WatchPorts, pass: CompletedCachePass & WithConfig): Promise<boolean> => {
+export const pageCacheProblems = async (
+  ports: WatchPorts,
+  pass: CompletedCachePass & Pick<WatchedCache, 'config' | 'sharedIncidents'>,
+): Promise<boolean> => {
   const { localRegion: region, name: datastore, unconfirmed, dnsSync } = pass;
   const { availability = { state: 'unknown', detail: 'no parameter is published in this Region' } } = pass;
   const defaultState: ReconcileMemory = { datastore, ...unusedFields };
@@ -51,7 +57,7 @@ export const pageCacheProblems = async (ports: WatchPorts, pass: CompletedCacheP
   const gaps = updateCacheGaps(storedState.gaps, pass);
   const outage = gaps && (await ports.journal.readIncident(datastore)).outage;
   const problems = [
-    ...listCacheProblems(pass),
+    ...listCacheProblems(pass, pass.config),
     ...(await listOldClusterProblems(ports, pass, storedState)),
     ...detectFlappingCache(gaps, { localRegion: region, outage, state: storedState, now: pass.now.getTime() }),
     ...listEditProblems(findParameterEdits(pass, storedState), {
@@ -83,7 +89,12 @@ export const pageCacheProblems = async (ports: WatchPorts, pass: CompletedCacheP
         : buildCacheUnpublishedPage(pass, problem.detail);
     },
     buildResolutionPage: context.availability.state === 'served' ? resolvedPage : undefined,
+    sharedIncidents: pass.sharedIncidents,
+    getCause: getCacheProblemCause,
   });
+  // The error triggers the `caches-unwatched` alarm, which opens the incident instead.
+  if (pass.sharedIncidents && hasUnreportedLockout(problems, storedState))
+    throw new Error(`${datastore}: ${availability.detail}`);
   return hasUnconfirmed;
 };
 

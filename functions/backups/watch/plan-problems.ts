@@ -1,6 +1,8 @@
+import type { Config } from '../../contract/config.ts';
 import type { ReconcileMemory } from '../../contract/journal.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Availability } from '../../health/availability.ts';
+import { type Cause, causesByProblem, rejectedCredentials } from '../../paging/causes.ts';
 import { getLastPagedAt } from '../../problems/active-alerts.ts';
 import { transientMs } from '../../problems/catalogue.ts';
 import type { Problem } from '../../problems/problem.ts';
@@ -28,7 +30,10 @@ export interface CompletedCachePass extends CachePass, Pick<PassPlan, 'isInUse' 
 const repairWindowMs = 3 * minuteMs;
 
 /** Lists the problems that a pass has found, apart from an outage. */
-export const listCacheProblems = (pass: CompletedCachePass): readonly Problem[] => {
+export const listCacheProblems = (
+  pass: CompletedCachePass,
+  { fewerWakes }: Pick<Config, 'fewerWakes'> = {},
+): readonly Problem[] => {
   const { localRegion, cache, unconfirmed, unpublished, dnsSync, published, availability, isInUse, isServing } = pass;
   const problems: Problem[] = [];
   const removedSpareId = getRemovedSpare(pass);
@@ -44,8 +49,14 @@ export const listCacheProblems = (pass: CompletedCachePass): readonly Problem[] 
     problems.push({ reason: 'RecordNotChanged', detail: describeError(dnsSync.failure), afterMs: transientMs });
   if (isInUse && availability?.isAuthRejected) {
     const action =
-      'Fix the secret or the command permissions of its user. Until then, an outage of this cache may go undetected.';
-    problems.push({ reason: 'PrimaryOutOfReach', detail: availability.detail, action, afterMs: transientMs });
+      'Fix the secret in each Region, or the command permissions of its user. Until then, an outage of this cache may go undetected.';
+    problems.push({
+      reason: 'PrimaryOutOfReach',
+      detail: availability.detail,
+      action,
+      afterMs: transientMs,
+      opensIncident: fewerWakes === 'grouped',
+    });
   }
   // An unreachable recovery Region cannot report that it is down, so this Region reports it.
   const recoveryRegion = getRecoveryRegion(cache, localRegion);
@@ -56,6 +67,16 @@ export const listCacheProblems = (pass: CompletedCachePass): readonly Problem[] 
   }
   return problems;
 };
+
+/** Returns the cause that a cache's problem may share with other pages. */
+export const getCacheProblemCause = ({ reason }: Problem): Cause | undefined =>
+  // No other Region checks this cache, so this one does not rely on them.
+  reason === 'PrimaryOutOfReach' ? { ...rejectedCredentials, scope: 'region' } : causesByProblem[reason];
+
+/** Whether the cache still rejects the health checks, and the page about that has not reached the pager. */
+export const hasUnreportedLockout = (problems: readonly Problem[], { standing = [] }: ReconcileMemory): boolean =>
+  problems.some(({ reason }) => reason === 'PrimaryOutOfReach') &&
+  standing.some(({ reason, pagedAt, incident }) => reason === 'PrimaryOutOfReach' && pagedAt && !incident);
 
 /** Returns the edits that a pass found in this Region's parameters, whether or not it could repair them. */
 export const findParameterEdits = (pass: CompletedCachePass, state?: ReconcileMemory): ParameterEdits => {

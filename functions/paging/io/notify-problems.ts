@@ -1,19 +1,19 @@
 import type { ActiveAlert, ReconcileMemory } from '../../contract/journal.ts';
 import type { Ports } from '../../ports.ts';
-import { listPagedAlerts, markPaged, reviewAlerts } from '../../problems/active-alerts.ts';
+import { listPagedAlerts, markPaged, reviewAlerts, withIncidentRole } from '../../problems/active-alerts.ts';
 import { getAlertName, getPagingDelay, isPagedDaily, type Problem } from '../../problems/problem.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { canonicalJson } from '../../state/published-parameter.ts';
 import type { Page } from '../pages/page.ts';
 import { getProblemSuppressionReason, type SuppressionReason } from '../suppression.ts';
+import { createProblemPager, type ProblemPagerInput } from './problem-pager.ts';
 
 /** The notifier's input from one pass of `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart`. */
-interface NotifierInput<T extends Problem> {
+interface NotifierInput<T extends Problem> extends ProblemPagerInput<T> {
   readonly problems: readonly T[];
   readonly activeAlerts: readonly ActiveAlert[] | undefined;
   /** Stores the active alerts. It may skip the write if nothing has changed. */
   readonly saveAlerts: (alerts: readonly ActiveAlert[]) => Promise<void>;
-  readonly buildPage: (problem: T) => Page;
   /**
    * Builds the page for resolved problems. Undefined while clients may be unable to write, because "OK" would be
    * misleading.
@@ -38,10 +38,10 @@ export const notifyProblems = async <T extends Problem>(
     problems,
     activeAlerts: previousAlerts = [],
     saveAlerts,
-    buildPage,
     buildResolutionPage: buildResolvedPage,
     endPagedAt,
     onSuppressed,
+    ...pagerInput
   }: NotifierInput<T>,
 ): Promise<void> => {
   const now = clock.now();
@@ -52,11 +52,14 @@ export const notifyProblems = async <T extends Problem>(
   } = reviewAlerts(previousAlerts, { problems, now });
   let alerts = reviewedAlerts;
   await saveAlerts(alerts);
-  for (const problem of problems.filter((candidate) => !dueProblems.includes(candidate)))
-    onSuppressed?.(getAlertName(problem), getProblemSuppressionReason(problem, reviewedAlerts));
-  for (const problem of dueProblems) {
-    await pager.page(buildPage(problem));
-    alerts = markPaged(alerts, getAlertName(problem), now);
+  const { send, hasLostIncident } = createProblemPager(pager, pagerInput, reviewedAlerts);
+  for (const problem of problems) {
+    if (!dueProblems.includes(problem) && !(await hasLostIncident(problem))) {
+      onSuppressed?.(getAlertName(problem), getProblemSuppressionReason(problem, reviewedAlerts));
+      continue;
+    }
+    const role = await send(problem);
+    alerts = withIncidentRole(markPaged(alerts, getAlertName(problem), now), getAlertName(problem), role);
     await saveAlerts(alerts);
   }
   const remainder = alerts.filter((alert) => !resolvedAlerts.includes(alert));

@@ -1,5 +1,6 @@
 import type { GameDayPause, Incident, Outage } from '../../contract/journal.ts';
 import type { DatastoreName, Region } from '../../contract/region.ts';
+import type { IncidentRole } from '../../contract/shared-incidents.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
@@ -33,6 +34,8 @@ interface PageUpdate {
   readonly replaced?: Region | undefined;
   /** When the reported switchover began, as Unix time in milliseconds. */
   readonly switchoverStartedAt?: number | undefined;
+  /** Sends a `HELD` page in place of the pager, if it may share an incident. Other kinds always open their own. */
+  readonly share?: ((page: Page) => Promise<IncidentRole | undefined>) | undefined;
   /** Builds the page from the outage's start and end times and any game day pause, where the journal has them. */
   readonly page: (outage: string | undefined, servedSince: string | undefined, pause?: GameDayPause) => Page;
 }
@@ -65,12 +68,26 @@ export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<
     newIncidentAt: needsNewIncident ? new Date(now) : undefined,
   });
   const finalPage = { ...(gameDayPause && { gameDay: { pause: gameDayPause, now } }), ...draft, ...alerts };
-  await ports.pager.page(finalPage);
+  const delivery = await send(ports, finalPage, update);
   if (isRecorded)
-    await recordPage(ports, { ...update, sent: finalPage }, previous).catch((error: unknown) => {
+    await recordPage(ports, { ...update, ...delivery }, previous).catch((error: unknown) => {
       ports.log.warn('could not record the page', { datastore, reason: String(error) });
     });
   return true;
+};
+
+interface Delivery {
+  readonly sent: Page;
+  readonly incident?: IncidentRole | undefined;
+}
+
+const send = async ({ pager }: PagingPorts, page: Page, { share }: PageUpdate): Promise<Delivery> => {
+  if (!share || page.kind !== 'held' || !getPageIncidents(page).toOpen) {
+    await pager.page(page);
+    return { sent: page };
+  }
+  const incident = await share(page);
+  return { sent: incident === 'shared' ? { ...page, opensKey: undefined, opensIncident: false } : page, incident };
 };
 
 /**
@@ -111,7 +128,7 @@ const maxAttempts = 3;
 
 const recordPage = async (
   { clock, journal }: PagingPorts,
-  { datastore, topic, since, replaced, sent: finalPage }: PageUpdate & { readonly sent: Page },
+  { datastore, topic, since, replaced, sent: finalPage, incident }: PageUpdate & Delivery,
   storedOutage: Outage | undefined,
 ): Promise<void> => {
   const isQuiet = getPageIncidents(finalPage).toOpen === undefined;
@@ -124,6 +141,7 @@ const recordPage = async (
       replaced,
       since,
       isQuiet,
+      incident,
       incidents: listIncidentsAfterPage(finalPage, from),
     });
     if (await journal.updateOutage(datastore, { from, to })) return;

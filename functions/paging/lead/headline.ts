@@ -22,7 +22,9 @@ import { describeServicesWithoutPath, getPathWarning, getServiceWarning } from '
 
 /** The facts that a page builder or a gdf command has collected. */
 export interface HeadlineInput
-  extends Partial<Pick<Page, 'kind' | 'datastore' | 'outage' | 'summary' | 'open' | 'move' | 'gameDay' | 'requests'>> {
+  extends Partial<
+    Pick<Page, 'kind' | 'datastore' | 'caches' | 'outage' | 'summary' | 'open' | 'move' | 'gameDay' | 'requests'>
+  > {
   readonly clients: AvailabilityVerdict;
   /** Sorted by urgency, most urgent first. */
   readonly actions?: readonly Advice[];
@@ -145,8 +147,8 @@ const listTasks = (
   // The check cannot succeed before the host has been changed.
   const addCheck = hostAdvice ? appendCheck : prependCheck;
   const tasks = mustCheck ? addCheck(check, allTasks) : allTasks;
-  // `gdf status` has a step of its own for this.
-  const needsLockoutCheck = !input.hasReadAllProblems && isObserved(clients) && mayBeLockout(clients);
+  // `gdf status` and a page about several caches have steps of their own for this.
+  const needsLockoutCheck = !input.caches && !input.hasReadAllProblems && isObserved(clients) && mayBeLockout(clients);
   const urgentTasks = needsLockoutCheck ? [...prependCheck(lockoutCheck, tasks), buildWritesHint(name)] : tasks;
   const hasRestartAdvice = allTasks.flatMap(getStatements).some(({ code }) => code === 'RestartClients');
   return { urgent: urgentTasks, later: isCutoverDone && !hasRestartAdvice ? [buildRestartClientsAdvice(cache)] : [] };

@@ -1,10 +1,12 @@
 import type { DnsClients } from '../../contract/dns-clients.ts';
+import type { Page } from '../../contract/page.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { findOpeningError, isEndPending, wasEndPaged } from '../../paging/outage-log.ts';
 import { buildPromotionCompletedPage } from '../../paging/pages/problem-pages.ts';
 import { logSuppressedPage } from '../../paging/suppression.ts';
 import type { Observation } from '../../state/observation.ts';
 import { getDueOutagePage, getNextOutageRecord, getRecentEndPageTime } from '../outage.ts';
+import { getOutageSymptom } from '../outage-cause.ts';
 import { detectKeyLossSincePromotion } from '../outage-ended.ts';
 import type { AppliedPass, Pass, ReconcilePorts } from '../pass.ts';
 
@@ -35,11 +37,16 @@ export const pageOutage = async (
     return { ...status, since: previous?.since };
   if (!outage) return status;
   const { fewerWakes, approveInConsole } = pass.settings.config;
-  const duePage = getDueOutagePage(appliedPass, { outage, now, fewerWakes, approveInConsole });
+  const { sharedIncidents } = pass;
+  const symptom = sharedIncidents && getOutageSymptom(appliedPass, outage);
+  const isCovered = symptom && (await sharedIncidents.confirm(symptom)) && symptom.role === 'shared';
+  const duePage = getDueOutagePage(appliedPass, { outage, now, fewerWakes, approveInConsole, isCovered });
+  const share = symptom && ((page: Page) => sharedIncidents.page(page, symptom));
   const since = Date.parse(outage.since);
   if (typeof duePage === 'string') logSuppressedPage(ports, { datastore, about: 'outage', reason: duePage });
   const isSent =
-    typeof duePage !== 'string' && (await pageOnce(ports, { ...duePage, datastore, since, page: () => duePage.page }));
+    typeof duePage !== 'string' &&
+    (await pageOnce(ports, { ...duePage, datastore, since, share, page: () => duePage.page }));
   return {
     since: outage.downSince === undefined || findOpeningError(outage) !== undefined ? undefined : outage.since,
     isEndPending: isEndPending(outage, now),

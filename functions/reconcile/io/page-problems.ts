@@ -9,7 +9,7 @@ import { logSuppressedPage } from '../../paging/suppression.ts';
 import { updateClusterRecord } from '../../state/io/cluster-record.ts';
 import { findNewAdoption } from '../external-changes.ts';
 import { findNewKeyLoss, getReplicatedLoss, listAffectedBackups, toKeyLoss } from '../key-loss.ts';
-import { isOnlyStandbyReplaced, withKnownCauses } from '../known-causes.ts';
+import { getProblemCause, isOnlyStandbyReplaced, withKnownCauses } from '../known-causes.ts';
 import { isDnsCatchingUp } from '../outage-ended.ts';
 import type { AppliedPass, PagedPass, Pass, ReconcilePorts } from '../pass.ts';
 import { buildPassState } from '../pass-state.ts';
@@ -18,7 +18,7 @@ import type { OutageStatus } from './page-outage.ts';
 /** Stores the pass's observations and sends its problems to the notifier. Writes only if something changed. */
 export const pageProblems = async (
   ports: ReconcilePorts,
-  pass: PagedPass & Pick<Pass, 'settings'>,
+  pass: PagedPass & Pick<Pass, 'settings' | 'sharedIncidents'>,
   { since: outage, isEndPending, endPagedAt }: OutageStatus,
 ): Promise<void> => {
   const { observation, assessment, stored, state } = pass;
@@ -54,6 +54,8 @@ export const pageProblems = async (
     buildResolutionPage:
       isAvailable && outage === undefined && !isEndPending && !isDnsCatchingUp(pass) ? resolvedPage : undefined,
     endPagedAt,
+    sharedIncidents: pass.sharedIncidents,
+    getCause: (problem) => getProblemCause(problem, pass),
     onSuppressed: (about, reason) => logSuppressedPage(ports, { datastore, about, reason }),
   });
 };

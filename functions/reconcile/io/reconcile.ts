@@ -173,10 +173,11 @@ const getAcceptedEndpoint = ({ action }: SettledPass): FlagInput['accepted'] => 
 };
 
 const sendPages = async (ports: ReconcilePorts, pass: Pass, appliedPass: AppliedPass): Promise<void> => {
+  const { settings, sharedIncidents } = pass;
   const outage = await pageOutage(ports, pass, appliedPass);
-  const emptiedNotedAt = await pageKeyLoss(ports, { ...appliedPass, settings: pass.settings }, outage);
+  const emptiedNotedAt = await pageKeyLoss(ports, { ...appliedPass, settings }, outage);
   const adoptionNotedAt = await pageAdoption(ports, appliedPass);
-  await pageProblems(ports, { ...appliedPass, settings: pass.settings, emptiedNotedAt, adoptionNotedAt }, outage);
+  await pageProblems(ports, { ...appliedPass, settings, sharedIncidents, emptiedNotedAt, adoptionNotedAt }, outage);
   await cleanUpDeadRun(ports, pass, appliedPass);
 };
 

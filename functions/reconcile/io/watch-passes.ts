@@ -3,6 +3,7 @@ import type { Deployment } from '../../contract/deployment.ts';
 import type { ActiveAlert } from '../../contract/journal.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';
 import { buildProblemPage } from '../../paging/pages/problem-pages.ts';
+import type { SharedIncidents } from '../../paging/shared-incidents.ts';
 import type { Ports } from '../../ports.ts';
 import { getErrorMessage } from '../../shared/errors.ts';
 import { formatDateTime, getTimestampAgeMs, minuteMs } from '../../shared/time.ts';
@@ -16,7 +17,10 @@ import type { DatastoreContext } from '../../state/observation.ts';
 
 type WatchPorts = Pick<Ports, 'clock' | 'journal' | 'log' | 'pager'>;
 
-type WatchedDatastore = DatastoreContext & { readonly deployment: Deployment };
+interface WatchedDatastore extends DatastoreContext {
+  readonly deployment: Deployment;
+  readonly sharedIncidents?: SharedIncidents | undefined;
+}
 
 const recordKeys = { ran: 'reconcile ran', missed: 'reconcile missed' } as const;
 /** Each record is a billed write, so only every third pass writes one. */
@@ -72,7 +76,7 @@ const countMiss = async (
  */
 const pageReconcileStopped = async (
   ports: WatchPorts,
-  { localRegion: region, name: datastore, deployment }: WatchedDatastore,
+  { localRegion: region, name: datastore, deployment, sharedIncidents }: WatchedDatastore,
   detail: string,
 ): Promise<void> => {
   const { journal } = ports;
@@ -95,5 +99,6 @@ const pageReconcileStopped = async (
     },
     buildPage: (problem) => buildProblemPage({ datastore, region, availability }, problem),
     buildResolutionPage: undefined,
+    sharedIncidents,
   });
 };

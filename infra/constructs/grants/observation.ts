@@ -81,6 +81,14 @@ export const observationGrants = (context: RegionContext) => {
       // The function compares the other Regions' deployments with this value.
       { [variables.deployment]: getDeploymentFingerprint(context.config) },
     ),
+    /** Ask `Reconcile` in the other Regions which incidents are open there. */
+    queryIncidents: grant({
+      sid: 'QueryIncidents',
+      actions: ['lambda:InvokeFunction'],
+      resources: context.config.regions
+        .filter((region) => region !== context.region)
+        .map((region) => arn.function(deploymentNames(context.config).reconcile, region)),
+    }),
   };
 };
 

@@ -86,6 +86,7 @@ export interface Sns {
    * instead.
    */
   readonly subscribe: (topicArn: string, subscription: { protocol: string; endpoint: string }) => string;
+  readonly unsubscribeAll: (topicArn: string) => void;
   /** Whether the topic policy allows this service to publish for this source. */
   readonly mayPublish: (permission: PublishPermission) => boolean;
   /**

@@ -4,6 +4,7 @@ import {
   buildRegionDownPage,
   buildRegionRecoveredPage,
   buildRegionResolvedPage,
+  buildTimeoutsPage,
 } from '../../../functions/backups/grouping/pages.ts';
 import { getPageIncidents } from '../../../functions/paging/incidents.ts';
 import { messageOf } from '../../support/printed.ts';
@@ -83,5 +84,15 @@ test('a row includes the bound only if most keys in its backup have expired', ()
   ).toEqual([
     'a: the backup is 3 hours old, and would recover at most 1 of 10 keys (10 %).',
     'b: the backup is 3 hours old.',
+  ]);
+});
+
+test('the page about timeouts names the security groups and each cache, and its resolution has the same key', () => {
+  const local = { localRegion: home, remoteRegion: home, deployment: undefined };
+  const caches = ['a', 'b'].map((name) => ({ name, step: 'Restore', backup: answered(undefined) }) as const);
+  const page = buildTimeoutsPage(local, { incident, caches, now });
+  expect(messageOf(page).body).toMatch(/Connections time out.*\nCheck that the caches' security groups.*\na: .*\nb: /s);
+  expect(getPageIncidents(buildRegionResolvedPage(local, incident)).toResolve).toEqual([
+    getPageIncidents(page).toOpen?.key,
   ]);
 });

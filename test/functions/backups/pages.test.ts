@@ -458,16 +458,11 @@ test.each<[string, Page, cache?: typeof catalog]>([
 
 const stalePassword = { ...fault, subject: 'password' };
 
-test.each([
-  ['in the other Region', false, [stalePassword], true],
-  ['that caches-unwatched has paged', true, [stalePassword], false],
-  ['that has lasted for a day', true, [{ ...stalePassword, pagedAt: '2026-11-22T08:00:00.000Z' }], true],
-  ['beside another cause', true, [stalePassword, fault], true],
-])('a stale password %s never says that clients are unaffected', (_, isLockoutPaged, findings, opensIncident) => {
-  const problem = { reason: 'RestoreWouldFail', detail: 'd', findings } as const;
-  expect(buildFindingsPage({ datastore: 'catalog', region: away, isLockoutPaged }, problem)).toMatchObject({
+test('a stale password never says that clients are unaffected', () => {
+  const problem = { reason: 'RestoreWouldFail', detail: 'd', findings: [stalePassword] } as const;
+  expect(buildFindingsPage({ datastore: 'catalog', region: away }, problem)).toMatchObject({
     clients: { state: 'unchecked' },
-    opensIncident,
+    opensIncident: true,
   });
 });
 

@@ -6,7 +6,9 @@ import { applyDnsSync, planPass } from '../../../functions/backups/watch/plan-pa
 import {
   type CompletedCachePass,
   findParameterEdits,
+  getCacheProblemCause,
   hasUnconfirmedParameter,
+  hasUnreportedLockout,
   listCacheProblems,
   markUnconfirmed,
 } from '../../../functions/backups/watch/plan-problems.ts';
@@ -187,6 +189,26 @@ test.each<[string[], object]>([
   [[], { ...cut, parameter: moved, availability: { ...served, isAuthRejected: true } }],
 ])('a pass finds %j', (reasons, more) => {
   expect(listCacheProblems(pass(more)).map(({ reason }) => reason)).toEqual(reasons);
+});
+
+test.each([
+  [false, 'is not due yet', {}],
+  [false, 'has an incident', { pagedAt: ago(0), incident: 'own' }],
+  [true, 'did not reach the pager', { pagedAt: ago(0) }],
+])('rejected credentials are left to the alarm: %s, if their page %s', (expected, _, alert) => {
+  const problems = listCacheProblems(pass({ availability: { ...served, isAuthRejected: true } }), {
+    fewerWakes: 'grouped',
+  });
+  expect(problems.map((problem) => [problem.opensIncident, getCacheProblemCause(problem)?.scope])).toEqual([
+    [true, 'region'],
+  ]);
+  expect(hasUnreportedLockout(problems, { standing: [{ reason: 'PrimaryOutOfReach', ...alert }] } as never)).toBe(
+    expected,
+  );
+});
+
+test('a cache without problems or alerts has no lockout to report', () => {
+  expect(hasUnreportedLockout([], {} as never)).toBe(false);
 });
 
 test('a parameter that was paged as wrong stays suspect while it is unreadable, and no page reports that all clients can write', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { opensIncident } from '../../../functions/problems/problem.ts';
-import { isOnlyStandbyReplaced, withKnownCauses } from '../../../functions/reconcile/known-causes.ts';
+import { getProblemCause, isOnlyStandbyReplaced, withKnownCauses } from '../../../functions/reconcile/known-causes.ts';
 import { aProblem } from '../../support/problem.ts';
 import { answered, probeMemory, recordOf } from '../../support/readings.ts';
 import { ago, east, instant } from '../../support/sessions.ts';
@@ -16,17 +16,11 @@ const lastRead = (seconds: number, wasPrimary = true) => ({
 const parameter = recordOf(east, 2, { promotedAt: at(300) });
 const replaced = observation({ own: seen(east), other: seen(east), mine: parameter, theirs: parameter });
 
-const isWaking = (reason: Parameters<typeof aProblem>[0], { facts = {}, theirs = [] as string[][], isPaged = false }) =>
+const isWaking = (reason: Parameters<typeof aProblem>[0], { facts = {}, isPaged = false }) =>
   withKnownCauses({
     problems: [aProblem(reason)],
     observation: { ...replaced, ...cacheThat('unreachable'), ...lastRead(600), ...facts } as never,
     state: { ...memory(1), standing: isPaged ? [{ reason, lastSeenAt: at(60), pagedAt: at(86_400) }] : [] },
-    causes: {
-      gameDayPause: undefined,
-      blockers: new Map(
-        theirs.map((all, index) => [`region-${index}`, all.map((each) => ({ reason: each, detail: 'd' }))]),
-      ),
-    },
   }).some(opensIncident);
 
 test.each([
@@ -42,13 +36,16 @@ test.each([
 });
 
 test.each([
-  [false, 'the other Region has paged its pause', { theirs: [['AutomationOff']] }],
-  [true, 'the pause lasts until the page is repeated', { theirs: [['AutomationOff']], isPaged: true }],
-  [true, 'nobody gets the pages of that Region', { theirs: [['AutomationOff', 'NobodyIsPaged']] }],
-  [true, 'a third Region reports no cause', { theirs: [['AutomationOff'], []] }],
-  [true, 'the paused Region itself finds it', {}],
-])('NotFollowing opens an incident: %s, if %s', (expected, _, given) => {
-  expect(isWaking('NotFollowing', given)).toBe(expected);
+  ['pause', 'the other Region is paused', [['AutomationOff']]],
+  [undefined, 'a third Region reports no cause', [['AutomationOff'], []]],
+  [undefined, 'the paused Region itself finds it', []],
+])('the cause of NotFollowing is %s, if %s', (expected, _, theirs) => {
+  const blockers = new Map(
+    theirs.map((all, index) => [`region-${index}`, all.map((reason) => ({ reason, detail: 'd' }))]),
+  );
+  expect(getProblemCause(aProblem('NotFollowing'), { causes: { gameDayPause: undefined, blockers } })?.name).toBe(
+    expected,
+  );
 });
 
 test.each([

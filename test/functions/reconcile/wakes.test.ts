@@ -1,10 +1,13 @@
 import { expect, test } from '@jest/globals';
 import type { Incident, Outage, ReconcileMemory } from '../../../functions/contract/journal.ts';
 import { buildApprovalRequest } from '../../../functions/decision/approval.ts';
+import { hasIncidentForProbeFailure } from '../../../functions/health/probe-failure.ts';
+import { recordOutagePage } from '../../../functions/paging/outage-log.ts';
 import { getPagingDelay, opensIncident } from '../../../functions/problems/problem.ts';
 import { detectExternalDnsChange, findNewAdoption } from '../../../functions/reconcile/external-changes.ts';
 import { detectFlappingPrimary } from '../../../functions/reconcile/flapping.ts';
 import { getDueOutagePage, getNextOutageRecord } from '../../../functions/reconcile/outage.ts';
+import { getOutageSymptom } from '../../../functions/reconcile/outage-cause.ts';
 import { planOngoingOutagePage } from '../../../functions/reconcile/outage-ongoing.ts';
 import type { AppliedPass } from '../../../functions/reconcile/pass.ts';
 import { listPassProblems, listReadinessWarnings } from '../../../functions/reconcile/problems.ts';
@@ -188,6 +191,45 @@ test('a primary that rejects our credentials pages about the secret, and not abo
   expect(planOngoingOutagePage(leading({ rest: { touchResult } }), { outage: down(), now })).toMatchObject({
     page: { action: saying('Check their secret'), runbookSections: ['PrimaryOutOfReach'] },
   });
+});
+
+const checking = (local: object) =>
+  leading({ rest: { touchResult: answered(touchAnswer({ local: { reach: 'alive', shards: [], ...local } })) } });
+const rejected = checking({ refusal: 'WRONGPASS' });
+const heldWith = (incident: 'own' | 'shared' | undefined) =>
+  recordOutagePage(down(), {
+    topic: 'held:Any',
+    now: ago(180),
+    incident,
+    isQuiet: incident === 'shared',
+    incidents: incident === 'shared' ? [] : ['HELD'],
+  });
+
+test.each<[string | undefined, string, AppliedPass, Outage]>([
+  ['credentials', 'the primary rejects the checks', rejected, down()],
+  ['credentials', 'its incident is about that', rejected, heldWith('own')],
+  [
+    'timeout',
+    'connections to the local primary time out',
+    checking({ reach: 'unreachable', timeout: 'connect' }),
+    down(),
+  ],
+  [undefined, 'the primary is lost', lost(), down()],
+  [undefined, 'it has an incident for another reason', rejected, heldWith(undefined)],
+  [undefined, 'it has become worse', rejected, { ...heldWith('shared'), worst: { gravity: 2, since: at(10) } }],
+  [undefined, 'it has ended', rejected, { ...down(), downSince: undefined }],
+])('the cause that an outage may share is %s, if %s', (expected, _, pass, outage) => {
+  expect(getOutageSymptom(pass, outage)?.cause.name).toBe(expected);
+});
+
+test('an outage that shares an incident opens its own as soon as it is no longer covered', () => {
+  const outage = heldWith('shared');
+  expect(planOngoingOutagePage(rejected, { outage, now, isCovered: true })).toBe('AlreadyPaged');
+  expect(planOngoingOutagePage(rejected, { outage, now })).toMatchObject({ opensNewIncident: true });
+  expect([outage, { ...outage, downSince: undefined }].map((each) => hasIncidentForProbeFailure(each, []))).toEqual([
+    true,
+    false,
+  ]);
 });
 
 const offSince = (seconds: number) =>

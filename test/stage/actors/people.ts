@@ -100,6 +100,8 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
     setAutomationSwitch: (region, value) =>
       putParameter(region, deploymentNames(config).switchParameter(datastore), value),
     putParameter,
+    unsubscribePager: (region) =>
+      services.sns.unsubscribeAll(`arn:aws:sns:${region}:${config.account}:${deploymentNames(config).pagerTopic}`),
     putSecret: (region, text) => {
       services.secretsmanager.putSecret(region, secretIn(config, { name: datastore, region }), text);
     },

@@ -94,7 +94,7 @@ export const createOperations = ({
 
 const topicNotFoundError = (): AwsError => new AwsError('NotFound', 'Topic does not exist', { status: 404 });
 
-export interface Topics extends Pick<Sns, 'ensureTopic' | 'setTopicPolicy' | 'subscribe'> {
+export interface Topics extends Pick<Sns, 'ensureTopic' | 'setTopicPolicy' | 'subscribe' | 'unsubscribeAll'> {
   readonly find: (topicArn: string) => Topic | undefined;
   readonly all: () => readonly Topic[];
 }
@@ -140,5 +140,6 @@ export const createTopics = ({ history, account, uuid }: TopicDependencies): Top
       update({ ...topic, subscriptions: [...topic.subscriptions, subscription] }, 'Subscribe');
       return arn;
     },
+    unsubscribeAll: (topicArn) => update({ ...getTopic(topicArn), subscriptions: [] }, 'Unsubscribe'),
   };
 };

@@ -1,0 +1,101 @@
+import { expect, test } from '@jest/globals';
+import { getFindingsCause, getFindingsStart } from '../../../functions/backups/checks/findings-cause.ts';
+import { rejectedCredentials, staleCredentials } from '../../../functions/paging/causes.ts';
+import {
+  findCoveringIncident,
+  forNextPage,
+  getTurnDelayMs,
+  type Symptom,
+  withLease,
+} from '../../../functions/paging/shared-incidents.ts';
+import { reviewAlerts, withIncidentRole } from '../../../functions/problems/active-alerts.ts';
+
+const [here, there] = ['us-west-2', 'us-east-1'];
+const now = Date.parse('2026-11-23T12:00:00Z');
+const at = (ms: number) => new Date(now + ms).toISOString();
+
+/** Every fact is exactly on its limit. */
+const symptom: Symptom = {
+  cause: rejectedCredentials,
+  cache: 'carts',
+  since: at(0),
+  clients: 'unknown',
+  role: undefined,
+};
+const incident = { cause: 'credentials', cache: 'catalog', region: there, since: at(-300_000), expiresAt: at(1) };
+const scope = (value: Symptom['cause']['scope']) => ({ cause: { ...rejectedCredentials, scope: value } });
+
+test.each<[boolean, string, Partial<Symptom>, Partial<typeof incident>]>([
+  [true, 'the same cause in another Region', {}, {}],
+  [true, 'a page that it already covers', { role: 'shared' }, {}],
+  [false, 'another cause', {}, { cause: 'timeout' }],
+  [false, 'an expired lease', {}, { expiresAt: at(0) }],
+  [false, 'an earlier occurrence', {}, { since: at(-300_001) }],
+  [false, 'a later occurrence', {}, { since: at(300_001) }],
+  [false, 'another Region, while clients cannot write', { clients: 'unserved' }, {}],
+  [true, 'this Region, while clients cannot write', { clients: 'unserved' }, { region: here }],
+  [false, 'another Region, for a Regional cause', scope('region'), {}],
+  [false, 'a page that always opens its own', { ...scope('none'), clients: 'unserved' }, { region: here }],
+  [false, 'a page that has its own incident', { role: 'own' }, { region: here }],
+  [true, 'another Region, for the first page', forNextPage(symptom), {}],
+  [false, 'another Region, for a reminder', forNextPage({ ...symptom, role: 'shared' }), {}],
+  [true, 'this Region, for a reminder', forNextPage({ ...symptom, role: 'shared' }), { region: here }],
+])('covered is %s given %s', (isCovered, _, page, open) => {
+  const evidence = { open: [{ ...incident, ...open }], localRegion: here, now };
+  expect(findCoveringIncident({ ...symptom, ...page }, evidence) !== undefined).toBe(isCovered);
+});
+
+test('a renewal replaces its own lease, keeps the others, and drops expired ones', () => {
+  const others = [
+    { ...incident, cache: 'carts' },
+    { ...incident, cause: 'timeout' },
+  ];
+  const [expired, renewed] = [
+    { ...incident, cache: 'jobs', expiresAt: at(0) },
+    { ...incident, expiresAt: at(60_000) },
+  ];
+  expect(withLease([incident, expired, ...others], renewed, now)).toEqual([...others, renewed]);
+});
+
+test('two Regions never take their turns within four seconds of each other, and wait less than eight', () => {
+  for (let time = now; time < now + 16_000; time += 250) {
+    // The Regions may list each other in any order.
+    const first = getTurnDelayMs([here, there], { localRegion: here, now: time });
+    const second = getTurnDelayMs([there, here], { localRegion: there, now: time });
+    expect([Math.abs(first - second), Math.min(first, second) >= 0, Math.max(first, second) < 8000]).toEqual([
+      4000,
+      true,
+      true,
+    ]);
+  }
+});
+
+const findingsAbout = (...subjects: string[]) =>
+  ({
+    reason: 'RestoreWouldFail',
+    detail: '',
+    findings: subjects.map((subject, index) => ({
+      reason: 'RestoreWouldFail',
+      subject,
+      detail: '',
+      todo: '',
+      since: at(-index),
+    })),
+  }) as const;
+
+test.each([
+  [['password'], staleCredentials],
+  [['password', 'login'], { name: 'RestoreWouldFail login,password', scope: 'deployment' }],
+  [['login', 'subnetGroup'], { name: 'RestoreWouldFail login,subnetGroup', scope: 'region' }],
+])('findings about %j have the cause %j, since the last one appeared', (subjects, cause) => {
+  expect(getFindingsCause(findingsAbout(...subjects))).toMatchObject({ ...cause });
+  expect(getFindingsStart(findingsAbout(...subjects))).toBe(at(0));
+});
+
+test('an alert remembers that it shares an incident, until its next page', () => {
+  const reason = 'StandbyDown';
+  const paged = withIncidentRole([{ reason, lastSeenAt: at(-60_000), pagedAt: at(-60_000) }], reason, 'shared');
+  const { activeAlerts } = reviewAlerts(paged, { problems: [{ reason, detail: 'd' }], now: new Date(now) });
+  expect(activeAlerts[0]?.incident).toBe('shared');
+  expect(withIncidentRole(activeAlerts, reason, undefined)[0]).not.toHaveProperty('incident');
+});
