@@ -43,6 +43,7 @@ const replication = inRegion('replication', passWindowMs);
 export const causesByProblem: Readonly<Partial<Record<ProblemName, Cause>>> = {
   AutomationOff: { ...pausedAutomation, scope: 'none' },
   LoginsDiffer: staleCredentials,
+  NotFollowing: inRegion('NotFollowing', passWindowMs),
   OldClusterInUse: inRegion('OldClusterInUse', passWindowMs),
   ReconcileStopped: inRegion('ReconcileStopped', passWindowMs),
   ReplicationBehind: replication,

@@ -340,4 +340,16 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     shape: 'isolated',
     sequence: story(chapter(1, step('move/all/writers-stopped/yes', other))),
   },
+  {
+    fault: 'No incident reports that a Region without WatchCaches still points its clients to a dead cluster.',
+    shape: 'spares',
+    sequence: {
+      ...story(
+        chapter(5, step('watch-caches-stops', other, lasting)),
+        chapter(16, step('cache-down', inUse), step('restore-empty', inUse)),
+      ),
+      dns: 'none',
+      fewerWakes: true,
+    },
+  },
 ];

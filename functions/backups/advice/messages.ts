@@ -116,6 +116,8 @@ const problems: Readonly<Record<string, string>> = {
   PrimaryFlapping: `test writes have been failing intermittently. ${flappingAdvice}`,
   StandbyAway:
     'that Region cannot be reached from the Region that clients use. It may be down, or there may be a network partition. Check the AWS Health Dashboard.',
+  NotFollowing:
+    'the parameter in the other Region still points to an old cluster. Check the WatchCaches log and schedule there.',
   ParameterEdited:
     'someone edited a parameter. Once it is repaired, restart any applications that read the edited value.',
   PrimaryOutOfReach:

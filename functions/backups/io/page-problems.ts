@@ -77,8 +77,8 @@ export const pageCacheProblems = async (
       state: { ...defaultState, ...(plainSyncedAt && { plainSyncedAt }), ...(gaps && { gaps }) },
     }),
     buildPage: (problem) => {
-      // The test write to the active cluster says nothing about the clients that this page is about.
-      if (problem.reason === 'OldClusterInUse')
+      // The test write to the active cluster says nothing about the clients that these pages are about.
+      if (problem.reason === 'OldClusterInUse' || problem.reason === 'NotFollowing')
         return { ...buildProblemPage(context, problem), clients: { state: 'unchecked' }, commands: [] };
       if (problem.reason !== 'Unconfirmed') return { ...buildProblemPage(context, problem), commands: [] };
       const spare = getRemovedSpare(pass);

@@ -13,6 +13,7 @@ import {
   type ParameterEdits,
 } from '../../publication/edits.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
+import { compareEpochs } from '../../shared/epoch.ts';
 import { describeError } from '../../shared/errors.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { getTargetHost, lacksRequiredTls } from '../../state/published-parameter.ts';
@@ -65,8 +66,22 @@ export const listCacheProblems = (
     const action = `Check the AWS Health Dashboard for ${recoveryRegion}. Until it recovers, no backup can be restored there.`;
     problems.push({ reason: 'StandbyAway', of: recoveryRegion, detail, action });
   }
-  return problems;
+  return [...problems, ...listOutdatedParameters(pass)];
 };
+
+/** A Region whose `WatchCaches` has stopped neither copies a cutover nor reports that it has not. */
+const listOutdatedParameters = ({ isServing, confirmed, stored }: CompletedCachePass): readonly Problem[] =>
+  [...stored].flatMap(([region, result]) => {
+    const remote = valueOrUndefined(result);
+    if (!isServing || !confirmed || !remote || compareEpochs(remote.epoch, confirmed.epoch) >= 0) return [];
+    const [oldHost, host] = [getTargetHost(remote), getTargetHost(confirmed)];
+    if (oldHost === host) return [];
+    return {
+      reason: 'NotFollowing',
+      detail: `the parameter in ${region} still points to ${oldHost}`,
+      action: `Find out why WatchCaches in ${region} is not updating its parameter. If its clients cannot wait, point them to ${host} manually.`,
+    };
+  });
 
 /** Returns the cause that a cache's problem may share with other pages. */
 export const getCacheProblemCause = ({ reason }: Problem): Cause | undefined =>

@@ -191,6 +191,17 @@ test.each<[string[], object]>([
   expect(listCacheProblems(pass(more)).map(({ reason }) => reason)).toEqual(reasons);
 });
 
+test.each<[boolean, string, Held]>([
+  [true, 'an earlier value with another host', [{ ...moved, primary: 'old.host' }]],
+  [false, 'an earlier value with the same host', [first]],
+  [false, 'a later value', [{ ...to(away, 4), primary: 'new.host' }]],
+  [false, 'no value yet', undefined],
+])('the other Region is not following: %s, if it has %s', (expected, _, other) => {
+  const current = to(home, 3);
+  const problems = listCacheProblems(seeing([current], other, { isServing: true, confirmed: current }));
+  expect(problems.map(({ reason }) => reason)).toEqual(expected ? ['NotFollowing'] : []);
+});
+
 test.each([
   [false, 'is not due yet', {}],
   [false, 'has an incident', { pagedAt: ago(0), incident: 'own' }],
