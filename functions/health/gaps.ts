@@ -2,14 +2,18 @@ import type { AvailabilityGap, AvailabilityGaps } from '../contract/gaps.ts';
 import type { ProbeMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { TouchResponse } from '../contract/touch.ts';
-import { minuteMs } from '../shared/time.ts';
+import { hourMs, minuteMs } from '../shared/time.ts';
 
 /*
  * An outage that is shorter than `persistence` leaves no outage record, and `Reconcile` may not observe it at all.
  * `Probe` therefore records each one as a gap, and their total is evaluated. `WatchCaches` does the same.
  */
 
-const windowMs = 15 * minuteMs;
+const retentionMs = hourMs;
+/** Short gaps count only within this time, because maintenance causes several of them in an hour. */
+const shortWindowMs = 15 * minuteMs;
+/** With one check a minute, a node failover fails at most one check, and a gap of this length has failed two. */
+const longGapMs = 1.5 * minuteMs;
 const minGaps = 3;
 const minTotalMs = 2 * minuteMs;
 /** The checks miss much of a short gap, so this many gaps are enough regardless of their total length. */
@@ -43,8 +47,7 @@ export const trackGaps = (
   previous: AvailabilityGaps | undefined,
   { primary, at, failure }: CheckResult,
 ): { readonly gaps?: AvailabilityGaps } => {
-  const recentGaps =
-    previous && previous.primary === primary ? previous.times.filter(({ to = at }) => at - to < windowMs) : [];
+  const recentGaps = previous && previous.primary === primary ? listRecentGaps(previous.times, at, retentionMs) : [];
   const hasOpenGap = recentGaps.some(({ to }) => to === undefined);
   const times = failure
     ? [...recentGaps, ...(hasOpenGap ? [] : [{ from: at, ...failure }])]
@@ -66,14 +69,26 @@ const findFailure = ({ state, response }: Check): Pick<AvailabilityGap, 'shard'>
 };
 
 /**
- * Whether the same keys were unavailable often and for a long time. Maintenance, which fails over each shard once, does
- * not qualify.
+ * Whether the same keys were unavailable often and for a long time, and that has only just happened again. Maintenance,
+ * which fails over each shard once or a few times, does not qualify.
  */
-export const isFlapping = (times: readonly AvailabilityGap[]): boolean =>
+export const isFlapping = (times: readonly AvailabilityGap[], now: number): boolean =>
   times.some(({ shard }) => {
     const shardGaps = times.filter((gap) => gap.shard === undefined || gap.shard === shard);
-    return shardGaps.length >= (sumGapMs(shardGaps) >= minTotalMs ? minGaps : frequentGapCount);
+    const recentGaps = listRecentGaps(shardGaps, now, shortWindowMs);
+    const longGaps = shardGaps.filter((gap) => sumGapMs([gap]) >= longGapMs);
+    return (
+      recentGaps.length >= (sumGapMs(recentGaps) >= minTotalMs ? minGaps : frequentGapCount) ||
+      (longGaps.length >= minGaps && longGaps.some((gap) => recentGaps.includes(gap)))
+    );
   });
+
+const listRecentGaps = (times: readonly AvailabilityGap[], now: number, windowMs: number): readonly AvailabilityGap[] =>
+  times.filter(({ to = now }) => now - to < windowMs);
+
+/** Returns the longest time for which the checks passed between two gaps. */
+export const getLongestIntervalMs = (times: readonly AvailabilityGap[]): number =>
+  Math.max(0, ...times.map(({ from }, index) => from - (times[index - 1]?.to ?? from)));
 
 /** An ongoing gap does not count yet, because it may become an outage with its own page. */
 export const sumGapMs = (times: readonly AvailabilityGap[]): number =>
@@ -83,6 +98,6 @@ export const sumGapMs = (times: readonly AvailabilityGap[]): number =>
 export const getLastGapEnd = (gaps: AvailabilityGaps | undefined): number =>
   Math.max(0, ...(gaps?.times ?? []).map(({ to = 0 }) => to));
 
-/** Returns the last time that a primary that has failed more than once was observed to recover. Otherwise 0. */
-export const getLastRecoveryTime = (gaps: AvailabilityGaps | undefined): number =>
-  gaps && gaps.times.length > 1 ? getLastGapEnd(gaps) : 0;
+/** Returns the last time that a primary that keeps failing was observed to recover. Otherwise 0. */
+export const getLastRecoveryTime = (gaps: AvailabilityGaps | undefined, now: number): number =>
+  gaps && listRecentGaps(gaps.times, now, shortWindowMs).length > 1 ? getLastGapEnd(gaps) : 0;

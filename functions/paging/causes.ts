@@ -45,6 +45,8 @@ export const causesByProblem: Readonly<Partial<Record<ProblemName, Cause>>> = {
   LoginsDiffer: staleCredentials,
   NotFollowing: inRegion('NotFollowing', passWindowMs),
   OldClusterInUse: inRegion('OldClusterInUse', passWindowMs),
+  // Caches that stall for the same reason do so at the same time.
+  PrimaryFlapping: inRegion('PrimaryFlapping', 3 * minuteMs),
   ReconcileStopped: inRegion('ReconcileStopped', passWindowMs),
   ReplicationBehind: replication,
   ReplicationStopped: replication,

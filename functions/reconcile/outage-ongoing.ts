@@ -77,7 +77,7 @@ export const planOngoingOutagePage = (
   // progress.
   const isBlocked = decision.action === 'hold' && (!isMoving || escalatedAt !== undefined);
   // Each pass may coincide with a different short gap, while `Probe` sees the primary recover in between.
-  const continuousOutageMs = now - Math.max(since, getLastRecoveryTime(observation.probe?.gaps));
+  const continuousOutageMs = now - Math.max(since, getLastRecoveryTime(observation.probe?.gaps, now));
   if (continuousOutageMs < (isBlocked ? blockedDelayMs : getOutagePageDelayMs(observation, assessment.evidence)))
     return 'NotLasting';
   if (isAnotherTakingOver(pass, { outage, now })) return 'ChangeUnderWay';

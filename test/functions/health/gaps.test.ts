@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { AvailabilityGaps } from '../../../functions/contract/gaps.ts';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import type { TouchResponse } from '../../../functions/contract/touch.ts';
-import { getLastGapEnd, isFlapping, updateGaps } from '../../../functions/health/gaps.ts';
+import { getLastGapEnd, getLastRecoveryTime, isFlapping, updateGaps } from '../../../functions/health/gaps.ts';
 import { probeMemory, shardLook } from '../../support/readings.ts';
 import { east, west } from '../../support/sessions.ts';
 
@@ -31,11 +31,20 @@ const gapsAfter = (story: string): AvailabilityGaps | undefined =>
     return updateGaps(before, { state, response: answer && { seenAt: 0, ...answer }, primary }).gaps;
   }, undefined);
 
+/** The gap, and then passing checks until this many minutes are over. */
+const within = (minutes: number, gap: string): string => gap.padEnd(minutes * 6, '-');
+const stall = 'x'.repeat(15);
+
 test.each([
   [true, 'three gaps last two minutes in all', 'xxxx-dddd?ffff-'],
   [true, 'its own Region reports them', 'oooo-hhhh-oooo-'],
   [true, 'there are eight short gaps', 'x-'.repeat(8)],
   [true, 'one shard fails three times', 'aaaa-'.repeat(3)],
+  [true, 'it stalls for 150 s every 15 minutes', `${within(15, stall).repeat(2)}${stall}-`],
+  [false, 'it stalls for 150 s every 35 minutes', `${within(35, stall).repeat(2)}${stall}-`],
+  [false, 'a short gap follows long after three stalls', `${within(20, stall).repeat(3)}x-`],
+  [false, 'a shard fails over every ten minutes', within(10, 'aaaaaa').repeat(6)],
+  [false, 'the shards are slow to fail over', ['a', 'b', 'a', 'b'].map((x) => within(10, x.repeat(12))).join('')],
   [false, 'the shards fail in turn', 'aaaa-bbbb-aaaa-bbbb-'],
   [false, 'there are two long gaps', 'xxxxxxxxxx-'.repeat(2)],
   [false, 'two short gaps come before an outage', `x-x-${'x'.repeat(20)}`],
@@ -43,7 +52,12 @@ test.each([
   [false, 'the first gap is 15 minutes old', `xxxx${'-'.repeat(90)}xxxx-xxxx-`],
   [false, 'the primary has moved', 'xxxx-xxxx-xxxxW'],
 ])('a primary flaps: %s, if %s', (expected, _, story) => {
-  expect(isFlapping(gapsAfter(story)?.times ?? [])).toBe(expected);
+  expect(isFlapping(gapsAfter(story)?.times ?? [], (story.length - 1) * 10_000)).toBe(expected);
+});
+
+test('an earlier gap delays the page for an outage only within 15 minutes', () => {
+  const stories = [`${within(10, 'x')}x-`, `${within(20, 'x')}x-`];
+  expect(stories.map((story) => getLastRecoveryTime(gapsAfter(story), story.length * 10_000))).toEqual([610_000, 0]);
 });
 
 test('a stable primary adds nothing to the journal', () => {

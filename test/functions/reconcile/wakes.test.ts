@@ -59,8 +59,19 @@ test.each<[boolean, string, AppliedPass]>([
   ],
   [true, 'it was paged, and one gap is recent', lost(gaps(590), paged('PrimaryFlapping'))],
   [false, 'it was paged, and ten minutes were calm', lost(gaps(600), paged('PrimaryFlapping'))],
+  [true, 'it was paged, and the next gap is not overdue', lost(gaps(2500, 1600), paged('PrimaryFlapping'))],
+  [false, 'it was paged, and two gaps did not happen', lost(gaps(2600, 1700), paged('PrimaryFlapping'))],
 ])('a flapping primary is a problem here: %s, if %s', (expected, _, pass) => {
   expect(detectFlappingPrimary(pass).length > 0).toBe(expected);
+});
+
+test.each([
+  ['shared', 400, true],
+  ['shared', 10, false],
+  ['own', 400, false],
+] as const)('flapping whose incident is %s, %d s after a gap, is muted: %s', (incident, end, isMuted) => {
+  const standing = [{ reason: 'PrimaryFlapping', lastSeenAt: at(60), pagedAt: at(60), incident }];
+  expect(detectFlappingPrimary(lost(gaps(end), knowing({ standing })))).toMatchObject([{ isMuted }]);
 });
 
 const record = sessions.dns === 'none' ? '' : sessions.dns.record;
