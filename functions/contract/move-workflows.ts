@@ -24,3 +24,6 @@ export const listMoveWorkflows = (config: Config, caches: readonly string[]): re
     );
   return [...new Map(workflows.map((item) => [`${item.region} ${item.workflow}`, item])).values()];
 };
+
+export const listGameDayWorkflows = (config: Config, caches: readonly string[]): readonly RegionalWorkflow[] =>
+  listMoveWorkflows(config, caches).filter(({ workflow }) => workflow === names.gameDay);

@@ -123,7 +123,7 @@ export type RestartRecord = z.infer<typeof RestartRecord>;
 export const restartKey = { datastore: '_services', item: 'restarts' } as const;
 
 /**
- * The payload with which a game day requests the record from `Restart`. The response is `{ note }`, and nothing is
+ * The payload with which a game day or another Region requests the record from `Restart`. The response is `{ note }`, and nothing is
  * changed.
  */
 export const restartRecordRequest = { about: 'restarts' } as const;

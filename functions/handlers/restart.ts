@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { ecs } from '../aws/ecs.ts';
 import { parameters } from '../aws/parameters.ts';
 import { restartJournal } from '../aws/restart-journal.ts';
+import { restarts } from '../aws/restarts.ts';
 import { runs } from '../aws/runs.ts';
 import { singleAttemptTopology } from '../aws/topology.ts';
 import { names } from '../contract/names.ts';
@@ -59,7 +60,7 @@ export const restart =
 
 export const restartStep = step(
   Input,
-  { clock, ecs, log, pager, parameters, restartJournal, runs, topology: singleAttemptTopology },
+  { clock, ecs, log, pager, parameters, restartJournal, restarts, runs, topology: singleAttemptTopology },
   restart,
 );
 export const handler = toLambdaHandler(restartStep);

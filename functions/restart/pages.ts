@@ -6,7 +6,7 @@ import type { AlertKey, Page } from '../contract/page.ts';
 import type { ListedService } from '../contract/protected-caches.ts';
 import type { Region } from '../contract/region.ts';
 import type { Restart, RestartRecord } from '../contract/restarts.ts';
-import { getRecordedLocations, listReunitingMoves } from '../paging/lead/split-warning.ts';
+import { buildMovePreview, canMoveTo, getRecordedLocations, listReunitingMoves } from '../paging/lead/split-warning.ts';
 import { buildProblemsResolvedPage } from '../paging/pages/problems-resolved.ts';
 import { transientMs } from '../problems/catalogue.ts';
 import {
@@ -19,9 +19,11 @@ import {
   withoutRegion,
 } from '../problems/problem.ts';
 import { withFullStop } from '../shared/sentence.ts';
+import { hourMs } from '../shared/time.ts';
 import { getRecordedHost, listServiceCaches } from './changes.ts';
 import { formatServiceState, getServiceState } from './service-state.ts';
 import { isSplitFinding } from './split-caches.ts';
+import { describeStrandedService, type StrandedService } from './stranded-services.ts';
 
 /** The pages about the ECS services of one datastore or cache in one Region. */
 
@@ -81,6 +83,50 @@ const listSplitDetails = (services: readonly string[], record: RestartRecord): r
     .flatMap((name) => record.services[name]?.findings ?? [])
     .filter(isSplitFinding)
     .map(({ detail }) => withFullStop(detail));
+
+interface StrandedContext {
+  readonly config: Config;
+  readonly record: RestartRecord;
+  /** The datastores with a game day in progress. */
+  readonly gameDays: readonly string[];
+}
+
+/** One problem covers all the stranded services with the same first cache. */
+export const buildStrandedProblems = (
+  stranded: readonly StrandedService[],
+  { config, record, gameDays }: StrandedContext,
+): readonly ServiceProblem[] =>
+  [...Map.groupBy(stranded, ({ service }) => service.caches[0]).values()].flatMap((group) =>
+    group.slice(0, 1).map(({ service }) => ({
+      reason: 'NoTasksAfterMove',
+      service,
+      detail: group.map(describeStrandedService).join(' '),
+      commands: listStrandedCommands(config, group),
+      // A stuck restart in this Region has its own incident.
+      isMuted: group.every((item) => record.services[formatServiceName(item.service)]?.restart?.stuck !== undefined),
+      // A game day fails back on its own, but its soak may last for days.
+      ...(group.every((item) => item.service.caches.some((name) => gameDays.includes(name))) && { afterMs: hourMs }),
+    })),
+  );
+
+const listStrandedCommands = (config: Config, stranded: readonly StrandedService[]): readonly PageCommand[] => {
+  const counterparts = stranded.flatMap(({ to, counterparts }) => counterparts.map((item) => ({ ...item, to })));
+  const caches = listServiceCaches(stranded.map(({ service }) => service));
+  const scaleUps = counterparts
+    .filter(({ region, to, tasks }) => region === to && tasks === 'idle')
+    .map(({ region, cluster, service }) => ({
+      label: `To start ${service} in ${region} (adjust the number of tasks)`,
+      command: aws(`ecs update-service --region ${region} --cluster ${cluster} --service ${service} --desired-count 1`),
+    }));
+  const movesBack = counterparts
+    .filter(({ region, tasks }) => tasks === 'running' && canMoveTo(config, caches, region))
+    .map(({ region }) => ({
+      label: `To preview a move to ${region}`,
+      command: buildMovePreview(config, caches, region),
+    }));
+  const commands = [...scaleUps, ...movesBack].map((item) => [JSON.stringify(item), item] as const);
+  return [...new Map(commands).values()];
+};
 
 /** That deployment also restarts the service, so the page does not suggest a separate restart. */
 const readParameterAdvice = 'Deploy a task definition that reads the host from its parameter.';
@@ -144,7 +190,7 @@ const summariseProblem = ({ cache, region }: ServicePageContext, problem: Servic
   const [name, { summary }] = [formatServiceName(problem.service), getProblemDefinition(problem)];
   if (problem.reason === 'RestartStuck')
     return `The ECS service ${name} in ${region} has not picked up the new endpoint for ${cache}. Its tasks may still be using the old host.`;
-  return isSplitFinding(problem)
+  return isSplitFinding(problem) || problem.reason === 'NoTasksAfterMove'
     ? `Problem: ${summary}.`
     : `This is not an outage. Problem with the ECS service ${name}: ${summary}.`;
 };

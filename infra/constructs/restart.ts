@@ -40,7 +40,7 @@ export class Restart extends Construct {
         allow.confirmHosts,
         allow.restartServices,
         allow.recordRestarts,
-        ...(hasRoom(context) ? [allow.listMoves] : []),
+        ...(hasRoom(context) ? [allow.listMoves, allow.queryOtherRestarts] : []),
         allow.publishPages,
       ],
     });

@@ -5,8 +5,10 @@ import type { RestartRecord } from '../../../functions/contract/restarts.ts';
 import { type Locations, placeServices } from '../../../functions/paging/lead/service-placement.ts';
 import { canMoveTo, getRecordedLocations, listReunitingMoves } from '../../../functions/paging/lead/split-warning.ts';
 import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { getAlertDetail } from '../../../functions/problems/active-alerts.ts';
 import type { RegionServices } from '../../../functions/restart/service-state.ts';
 import { isSplitFinding, isSplitPaged } from '../../../functions/restart/split-caches.ts';
+import { listStrandedAlerts } from '../../../functions/restart/stranded-services.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 
 /** Where the other caches of a cache's services are. Every function in this file is pure. */
@@ -16,6 +18,8 @@ export interface ServiceLayout {
   readonly locations: Locations;
   /** The `CachesSplit` incident is open. */
   readonly isPaged: boolean;
+  /** The records that could be read. */
+  readonly records?: ReadonlyMap<Region, RestartRecord>;
 }
 
 interface WithLayout {
@@ -24,8 +28,23 @@ interface WithLayout {
 }
 
 export const getServiceLayout = (config: Config, regions: readonly RegionServices[]): ServiceLayout => {
-  const records = regions.flatMap(({ note }) => valueOrUndefined(note) ?? []);
-  return { config, locations: getRecordedLocations(...records), isPaged: records.some(isSplitPaged) };
+  const records = new Map(
+    regions.flatMap(({ region, note }) => {
+      const record = valueOrUndefined(note);
+      return record ? [[region, record] as const] : [];
+    }),
+  );
+  const isPaged = [...records.values()].some(isSplitPaged);
+  return { config, locations: getRecordedLocations(...records.values()), isPaged, records };
+};
+
+/** Lists the details of the open `NoTasksAfterMove` incidents of the cache's services. */
+export const listStrandedDetails = ({ name, layout }: WithLayout): readonly string[] => {
+  if (!layout?.records) return [];
+  const alerts = [...layout.records].flatMap(([region, record]) =>
+    listStrandedAlerts(layout.config, { cache: name, region, record }),
+  );
+  return [...new Set(alerts.map(getAlertDetail))];
 };
 
 /** `Restart` records a new host at once, but updates its findings only once a minute. */

@@ -25,6 +25,7 @@ import {
   adviseOnReadiness,
   adviseOnRestart,
   adviseOnSplit,
+  adviseOnStrandedServices,
 } from './service-steps.ts';
 import type { NextStep } from './steps.ts';
 import { formatStep, withoutDeferredSteps } from './steps.ts';
@@ -102,6 +103,7 @@ const listSteps = (
   const needsPathCheck = query && !isUnused && !isSplit && isAwayFromHome(context);
   const serviceSteps = [
     isWritable && isSplit && adviseOnSplit(context, config),
+    ...(isWritable ? adviseOnStrandedServices(context, config) : []),
     isUnused && adviseOnMissingService(context),
     adviseOnRestart(context, config),
   ];

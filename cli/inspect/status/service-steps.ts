@@ -9,7 +9,12 @@ import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { isBlocking } from '../../../functions/problems/problem.ts';
 import type { RegionalServiceState } from '../../../functions/restart/service-state.ts';
 import { formatRunbookReference } from '../../output/format-advice.ts';
-import { findMoveTogetherCommand, listReunitingCommands, type ServiceLayout } from '../services/service-layout.ts';
+import {
+  findMoveTogetherCommand,
+  listReunitingCommands,
+  listStrandedDetails,
+  type ServiceLayout,
+} from '../services/service-layout.ts';
 import type { NextStep } from './steps.ts';
 import { buildWatchHint } from './steps.ts';
 
@@ -44,6 +49,12 @@ export const adviseOnSplit = (context: ServiceContext, config: Audience): NextSt
     causes: ['FollowRun', 'AwaitRun', 'AwaitEndpoint'],
   };
 };
+
+export const adviseOnStrandedServices = (context: ServiceContext, config: Audience): readonly NextStep[] =>
+  listStrandedDetails(context).map((detail) => ({
+    ...fix(`Run each ECS service in the Region of its caches. ${detail}`, 'NoTasksAfterMove', config),
+    severity: 'stranded',
+  }));
 
 export const adviseOnMissingService = (context: ServiceContext): NextStep => {
   const { services, cache, inUse, canSwitchOver } = context;

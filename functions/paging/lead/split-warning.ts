@@ -105,7 +105,7 @@ export const listReunitingMoves = (
   });
 
 /** Omits the names if they are all that the configuration has. */
-const buildMovePreview = (config: Config, names: readonly string[], region: Region): Advice => {
+export const buildMovePreview = (config: Config, names: readonly string[], region: Region): Advice => {
   const allNames = listConfiguredCaches(config).map(([name]) => name);
   const selected = allNames.filter((name) => names.includes(name));
   return gdfMoveCommand(selected.length === allNames.length ? [] : selected, { region, dryRun: true });

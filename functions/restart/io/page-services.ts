@@ -18,9 +18,10 @@ import {
   type ServicePageContext,
 } from '../pages.ts';
 import { findSplitProblem } from './find-split-problem.ts';
+import { findStrandedProblems } from './find-stranded-problems.ts';
 import type { RestartPass, RestartPorts } from './pass.ts';
 
-type PagingPorts = Pick<RestartPorts, 'clock' | 'pager' | 'parameters' | 'runs'>;
+type PagingPorts = Pick<RestartPorts, 'clock' | 'pager' | 'parameters' | 'restarts' | 'runs'>;
 
 /**
  * Sends a page for services that are stuck or would fail to restart, and reports when a cache's services have picked up
@@ -31,7 +32,10 @@ export const pageServices = async (ports: PagingPorts, pass: RestartPass, record
   // A cache that is no longer listed may still have an open incident.
   const caches = new Set([...listServiceCaches(pass.services), ...storedAlerts.keys()]);
   const entries = [...caches].map((cache) => [cache, storedAlerts.get(cache) ?? []] as const);
-  const splitProblem = await findSplitProblem(ports, pass, record);
+  const [splitProblem, strandedProblems] = await Promise.all([
+    findSplitProblem(ports, pass, record),
+    findStrandedProblems(ports, pass, record),
+  ]);
   await settleAll(entries, async (cache, previousAlerts) => {
     const services = pass.services.filter((service) => service.caches.includes(cache));
     const context = {
@@ -46,8 +50,10 @@ export const pageServices = async (ports: PagingPorts, pass: RestartPass, record
     const activeAlerts = isDone
       ? await pageServicesUpdated(ports, { pass, subject: context, activeAlerts: previousAlerts })
       : previousAlerts;
-    const splitProblems = splitProblem?.service.caches[0] === cache ? [splitProblem] : [];
-    const problems = [...listServiceProblems(context), ...splitProblems];
+    const placementProblems = [splitProblem ?? [], strandedProblems]
+      .flat()
+      .filter(({ service }) => service.caches[0] === cache);
+    const problems = [...listServiceProblems(context), ...placementProblems];
     if (problems.length + activeAlerts.length === 0) return;
     await notifyProblems(ports, {
       problems,

@@ -2,7 +2,7 @@ import type { Config } from '../../contract/config.ts';
 import type { ListedService } from '../../contract/protected-caches.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
-import type { Ecs, RestartJournal, Runs } from '../../restart-ports.ts';
+import type { Ecs, RestartJournal, Restarts, Runs } from '../../restart-ports.ts';
 import type { UpdateRestartRecord } from './record.ts';
 
 export interface RestartPorts extends Pick<Ports, 'clock' | 'log' | 'pager' | 'parameters'> {
@@ -10,6 +10,7 @@ export interface RestartPorts extends Pick<Ports, 'clock' | 'log' | 'pager' | 'p
   /** Makes one short attempt, so that a restart does not wait for an API that is down. */
   readonly topology: Pick<Ports['topology'], 'readMember'>;
   readonly restartJournal: RestartJournal;
+  readonly restarts: Restarts;
   readonly runs: Runs;
 }
 

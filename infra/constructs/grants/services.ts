@@ -2,7 +2,7 @@ import { listClusterIdsInRegion } from '../../../functions/contract/backup-clust
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { listEcsServices, listRegionsWithServices } from '../../../functions/contract/ecs-services.ts';
 import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
-import { listMoveWorkflows } from '../../../functions/contract/move-workflows.ts';
+import { listGameDayWorkflows, listMoveWorkflows } from '../../../functions/contract/move-workflows.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { listConfiguredCaches, listServicesInRegion } from '../../../functions/contract/protected-caches.ts';
 import { createArnBuilder, type RegionContext } from '../region-context.ts';
@@ -27,6 +27,13 @@ export const serviceGrants = (context: RegionContext) => {
   const sharedCaches = listServicesInRegion(config, region).flatMap((service) =>
     service.caches.length > 1 ? service.caches : [],
   );
+  const moveWorkflows = [
+    ...listMoveWorkflows(config, sharedCaches),
+    ...listGameDayWorkflows(
+      config,
+      caches.map(([name]) => name),
+    ),
+  ];
 
   return {
     readHosts: grant({
@@ -61,15 +68,22 @@ export const serviceGrants = (context: RegionContext) => {
         because: 'ECS has no resource-level permission for this action.',
       }),
     ),
-    /** A split service is paged later while a run is moving one of its caches. */
+    /** A split service is paged later while a run is moving one of its caches. A game day may strand any service. */
     listMoves: grant({
       sid: 'ListMoves',
       actions: ['states:ListExecutions', 'states:DescribeExecution'],
-      resources: listMoveWorkflows(config, sharedCaches).flatMap(({ workflow, region: member }) => [
-        arn.workflow(workflow, member),
-        arn.executionPattern(workflow, member),
-      ]),
+      resources: [...new Map(moveWorkflows.map((item) => [`${item.region} ${item.workflow}`, item])).values()].flatMap(
+        ({ workflow, region: member }) => [arn.workflow(workflow, member), arn.executionPattern(workflow, member)],
+      ),
       because: 'Execution names are not known in advance. Each pattern matches only one state machine.',
+    }),
+    /** After a move, `Restart` asks the other Regions whether a service has tasks there. */
+    queryOtherRestarts: grant({
+      sid: 'AskOtherRestarts',
+      actions: ['lambda:InvokeFunction'],
+      resources: config.regions
+        .filter((other) => other !== region && listServicesInRegion(config, other).length > 0)
+        .map((other) => arn.function(deploymentNames(config).restart, other)),
     }),
     /** A game day queries `Restart` in each Region for the progress of its rollouts. */
     queryRestarts: grant({

@@ -13,7 +13,7 @@ import { stage } from '../../../support/ports.ts';
 import { recordOf } from '../../../support/readings.ts';
 import { configWith, east, endpointOf, now, sessions, west } from '../../../support/sessions.ts';
 import { account, frontWorld } from '../../aws/front-world.ts';
-import { noRuns, restartJournalTwin, withDates } from './twins.ts';
+import { noRestarts, noRuns, restartJournalTwin, withDates } from './twins.ts';
 
 /**
  * Simulates random moves of a datastore with the real `Restart` and the sandbox's ECS, but without the rest of a
@@ -106,6 +106,7 @@ const settled = async (rollbackRenewsDate: boolean) => {
   const used = {
     ...{ ...ports, clock: time, restartJournal: restartJournalTwin() },
     ecs: ecsAdapter({ ...frontWorld([ecs.service]).world, clock: time }),
+    restarts: noRestarts,
     runs: noRuns,
     parameters: withDates(ports.parameters, clock.now),
   };

@@ -25,7 +25,7 @@ import {
   west,
 } from '../../../support/sessions.ts';
 import { answer, aService, deployed } from '../fixtures.ts';
-import { noRuns, restartJournalTwin, withDates } from './twins.ts';
+import { noRestarts, noRuns, restartJournalTwin, withDates } from './twins.ts';
 
 const listed = (...names: string[]) =>
   configWith({ ecsServices: { [west]: names.map((service) => ({ cluster: 'production', service })) } });
@@ -62,7 +62,7 @@ const watching = async (...names: string[]) => {
   Object.assign(ports.pager, { page });
   const pass = (input = {}) =>
     restart(
-      { ...ports, ecs, parameters, restartJournal, runs: noRuns },
+      { ...ports, ecs, parameters, restartJournal, restarts: noRestarts, runs: noRuns },
       { config: world.config, region: west, installation: world.installation },
     )(input);
   const minutes = async (count: number) => {

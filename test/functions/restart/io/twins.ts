@@ -1,8 +1,8 @@
 import type { RestartRecord } from '../../../../functions/contract/restarts.ts';
 import type { Parameters } from '../../../../functions/ports.ts';
-import type { RestartJournal, Runs } from '../../../../functions/restart-ports.ts';
+import type { RestartJournal, Restarts, Runs } from '../../../../functions/restart-ports.ts';
 import { now } from '../../../support/sessions.ts';
-import { answer } from '../fixtures.ts';
+import { answer, noAnswer } from '../fixtures.ts';
 
 /** The in-memory ports that `Restart` needs in addition to those in `test/support/ports.ts`. */
 
@@ -18,6 +18,8 @@ export const restartJournalTwin = (): RestartJournal => {
     },
   };
 };
+
+export const noRestarts: Restarts = { readRestartRecord: async () => noAnswer };
 
 export const noRuns: Runs = { listMovingCaches: async () => answer([]) };
 
