@@ -46,6 +46,10 @@ export const failFastJournal: Adapter<Journal> = (runtime) => {
   });
 };
 
+/** For a function that has access to the journal only if its stack has room for the permissions. */
+export const optionalJournal: Adapter<Journal | undefined> = (runtime) =>
+  runtime.settings.journalTable === undefined ? undefined : failFastJournal(runtime);
+
 const createJournal = (runtime: Runtime, table: ReturnType<typeof journalTable>): Journal => {
   const getIncidentKey = (datastore: string) => ({ datastore, item: 'incident' });
 

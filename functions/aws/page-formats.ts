@@ -1,4 +1,4 @@
-import type { Message } from '../contract/message.ts';
+import type { Message, Resolver } from '../contract/message.ts';
 import { metrics } from '../contract/names.ts';
 
 /** A message in the format that SNS accepts. */
@@ -19,9 +19,20 @@ export const formatPlain = ({ subject, body }: Message): SnsMessage => ({
   Message: truncate(body, maxBodyLength),
 });
 
+const describeResolution = (event: string): string =>
+  `This incident will be resolved automatically ${event}. If you do not expect that to happen, resolve it yourself.`;
+
 /** Sentences that explain how an incident gets resolved. */
-export const resolutionNotes = {
+export const resolutionNotes: Readonly<Record<Resolver, string>> = {
   page: 'A later page will resolve this incident. If you first remove the cache or its ECS services from the configuration, resolve it yourself.',
+  run: 'This incident will be resolved automatically when the request is answered or expires. If you stop the run, resolve it yourself.',
+  backup: describeResolution('after the next good backup'),
+  pruning: describeResolution('when a backup run in this Region succeeds'),
+  restore: describeResolution('after the next successful restore'),
+  cutover: describeResolution('when a restore moves the clients'),
+  writes: describeResolution('when a restore moves the clients, or their Region recovers'),
+  test: describeResolution('when a restore test passes'),
+  publication: describeResolution('when the remaining steps of the failover are complete'),
   person: 'This incident will not be resolved automatically. Resolve it yourself when you are done.',
 };
 

@@ -1,5 +1,6 @@
 import type { Advice } from './advice.ts';
 import type { Region } from './region.ts';
+import type { Recovery } from './tracked-incidents.ts';
 
 /** A page that is ready to send: its text, and the content for each optional topic. */
 export interface Message {
@@ -21,10 +22,13 @@ export interface Message {
   readonly pager: IncidentChanges;
 }
 
+/** What resolves an incident: a later page, the next page of the same run, a recovery, or an operator. */
+export type Resolver = 'page' | 'run' | Recovery | 'person';
+
 /** The effect of a page on the pager's incidents. Pages with the same dedup key are added to the same incident. */
 export interface IncidentChanges {
-  /** The incident to open, and whether a later page or an operator resolves it. */
-  readonly toOpen?: { readonly key: string; readonly closedBy: 'page' | 'person' } | undefined;
+  /** The incident to open, and what resolves it. */
+  readonly toOpen?: { readonly key: string; readonly closedBy: Resolver } | undefined;
   /** The dedup keys to resolve. A pager ignores a key that has no open incident. */
   readonly toResolve: readonly string[];
 }

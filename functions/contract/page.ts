@@ -3,6 +3,7 @@ import type { AvailabilityVerdict } from './availability.ts';
 import type { GameDayPause } from './journal.ts';
 import type { PageCommand, PageRequest } from './message.ts';
 import type { Region } from './region.ts';
+import type { Recovery } from './tracked-incidents.ts';
 
 /** The subject prefix for each kind of page. Users' mail rules match on these. */
 export const subjectPrefixes = {
@@ -88,10 +89,15 @@ export interface Page {
    * pages.
    */
   readonly opensKey?: AlertKey | undefined;
-  readonly resolvesKeys?: readonly AlertKey[];
+  readonly resolvesKeys?: readonly (AlertKey | RunAlertKey)[];
+  /**
+   * What resolves the incident of a page without `opensKey`. By default, an operator does. A page with a `Recovery`
+   * must be sent through `trackIncidents`.
+   */
+  readonly resolvedBy?: Recovery | 'run' | undefined;
   /** Whether the page opens an incident. By default, this depends on `opensKey` and the kind of page. */
   readonly opensIncident?: boolean;
-  /** Makes the dedup key unique for an incident that an operator must resolve. Defaults to the execution name. */
+  /** Makes the dedup key unique for a page without `opensKey`. Defaults to the execution name. */
   readonly occasion?: string;
 }
 
@@ -126,3 +132,6 @@ export interface Cooldown {
  */
 export type AlertKey = AlertKind | `${AlertKind}/${string}`;
 export type AlertKind = 'ALARM' | 'APPROVE' | 'HELD' | 'HELP' | 'SEPARATE' | 'DIFFERENCE';
+
+/** The dedup key of a page without `opensKey`: its kind, and its `occasion`. */
+export type RunAlertKey = `${Uppercase<PageKind>}/${string}`;

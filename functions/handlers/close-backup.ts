@@ -1,7 +1,9 @@
 import { bus } from '../aws/bus.ts';
+import { optionalJournal } from '../aws/journal.ts';
 import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backup-ports.ts';
 import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-rejected.ts';
+import { getBackupRecoveries, getBackupRecovery } from '../backups/recoveries.ts';
 import { formatBackupSummary } from '../backups/summary.ts';
 import { buildBackupPage } from '../backups/take/backup-page.ts';
 import { withFailureAdvice } from '../backups/take/failure-advice.ts';
@@ -16,20 +18,26 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, throwIfPageFailed } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
+import { resolveEndedIncidents, type TrackingPorts, trackIncidents } from '../paging/io/tracked-incidents.ts';
 import { describeCaughtError } from '../shared/errors.ts';
 import { withFullStop } from '../shared/sentence.ts';
 
-type HandlerPorts = Pick<BackupPorts, 'bus' | 'clock' | 'log' | 'pager' | 'snapshots'>;
+type HandlerPorts = Pick<BackupPorts, 'bus' | 'snapshots'> & TrackingPorts;
 
 /**
- * Task state `CloseBackup`: emits the result as an event, and pages if the backup failed or is suspect. Safe to retry.
+ * Task state `CloseBackup`: emits the result as an event, and pages if the backup failed or is suspect. A good
+ * backup resolves the incidents of earlier ones. Safe to retry.
  */
 export const closeBackup =
-  ({ bus, clock, log, pager, snapshots }: HandlerPorts, { region, config }: Settings) =>
+  (ports: HandlerPorts, settings: Settings) =>
   async ({ state, execution }: CloseBackupInput): Promise<BackupReport | RejectedRunOutput> => {
+    const { bus, clock, log, snapshots } = ports;
+    const { region, config } = settings;
+    const pager = trackIncidents(ports, settings);
     const { backup, cache = 'a cache', error } = state;
     if (!backup) {
-      const rejection = await pageRejectedRun({ pager }, { workflow: names.backup, cache, region, execution, error });
+      const run = { workflow: names.backup, cache, region, execution, error };
+      const rejection = await pageRejectedRun({ pager }, { ...run, resolvedBy: 'backup' });
       return withSummary('The backup could not start.', rejection);
     }
     // AWS may respond in an unforeseen way for this kind of cache, and its snapshot may then be the only backup.
@@ -44,7 +52,10 @@ export const closeBackup =
     const { failed } = await notifyAll(log, {
       ...(needsPage && {
         people: () =>
-          pager.page(withFailureAdvice(buildBackupPage(report, execution, state.manifest), { state, config })),
+          pager.page({
+            ...withFailureAdvice(buildBackupPage(report, execution, state.manifest), { state, config }),
+            resolvedBy: getBackupRecovery({ ...state, backup }),
+          }),
       }),
       machines: () => bus.emit({ type: 'Backup Closed', detail: report }),
       // Otherwise ElastiCache would keep and bill for the snapshot forever, because the next backup has a different
@@ -52,6 +63,10 @@ export const closeBackup =
       ...(error && !state.manifest && !isUnexpectedFailure && { leftover: () => snapshots.remove(backup.name) }),
     });
     throwIfPageFailed(failed);
+    await resolveEndedIncidents(ports, settings, {
+      datastore: report.cache,
+      observe: () => getBackupRecoveries(report),
+    });
     return withSummary(formatBackupSummary(report), report);
   };
 
@@ -88,5 +103,9 @@ const buildBackupReport = (
     : { ...completedReport, outcome: 'doubtful', reason: suspectReason };
 };
 
-export const closeBackupStep = step(CloseBackupInput, { bus, clock, log, pager, snapshots }, closeBackup);
+export const closeBackupStep = step(
+  CloseBackupInput,
+  { bus, clock, journal: optionalJournal, log, pager, snapshots },
+  closeBackup,
+);
 export const handler = toLambdaHandler(closeBackupStep);

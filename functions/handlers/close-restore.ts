@@ -8,6 +8,7 @@ import { recordDnsPage } from '../backups/io/page-problems.ts';
 import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-rejected.ts';
 import { recordRestoreTest, saveLastPublished } from '../backups/io/records.ts';
 import { saveProof } from '../backups/io/restore-test-record.ts';
+import { getRestoreRecoveries, getRestoreRecovery } from '../backups/recoveries.ts';
 import { hasRestoreProvenCache } from '../backups/restore/evaluate-restored.ts';
 import { buildRestoreResultPage } from '../backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../backups/restore/restore-report.ts';
@@ -25,6 +26,7 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce, throwIfPageFailed } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
+import { resolveEndedIncidents, trackIncidents } from '../paging/io/tracked-incidents.ts';
 
 type HandlerPorts = Pick<BackupPorts, 'bus' | 'clock' | 'executions' | 'journal' | 'log' | 'objects' | 'pager'>;
 
@@ -37,15 +39,15 @@ export const closeRestore =
   async ({ state, execution: id }: CloseRestoreInput): Promise<RestoreReport | RejectedRunOutput> => {
     const { bus, clock, journal, log } = ports;
     const { region, config } = settings;
+    const pager = trackIncidents(ports, settings);
     const { restore, error } = state;
     if (!restore) {
       const { cache = 'a cache', dryRun } = state;
       const options = { ...RestoreOptions.parse(state), dryRun };
       const run = { workflow: names.restore, cache, request: options, region, execution: id, error };
-      const rejection = await pageRejectedRun(ports, {
-        ...run,
-        move: options.test ? undefined : getOfferedMove(settings, cache),
-      });
+      const move = options.test ? undefined : getOfferedMove(settings, cache);
+      const resolvedBy = getRestoreRecovery({ outcome: 'failed', asked: options }, state);
+      const rejection = await pageRejectedRun({ pager }, { ...run, move, resolvedBy });
       return withSummary('The restore could not start.', rejection);
     }
     const report = buildRestoreReport({ ...state, restore }, clock.now().toISOString());
@@ -71,7 +73,8 @@ export const closeRestore =
         });
         // Only a restore that published an endpoint is an outage update. A dry run must not cause the outage to be
         // paged again.
-        if (report.endpoint === undefined) return ports.pager.page(page);
+        if (report.endpoint === undefined)
+          return pager.page({ ...page, resolvedBy: getRestoreRecovery(report, state) });
         return pageOnce(ports, { datastore: cache, topic: 'over', skipsDeduplication: true, page: () => page });
       },
       ...(report.degraded.length > 0 && { record: () => recordDnsPage(ports, cache) }),
@@ -91,6 +94,10 @@ export const closeRestore =
       ...(hasRestoreProvenCache({ ...state, restore }) && { proof: () => saveProof(ports, settings, report) }),
     });
     throwIfPageFailed(failed);
+    await resolveEndedIncidents(ports, settings, {
+      datastore: cache,
+      observe: () => getRestoreRecoveries(report, state),
+    });
     return withSummary(formatRestoreSummary(report), report);
   };
 

@@ -15,6 +15,7 @@ import {
   type RestoreReadinessPorts,
 } from '../backups/io/check-restore-readiness.ts';
 import { shareReads } from '../backups/io/read-prerequisites.ts';
+import { resolveRunIncidents } from '../backups/io/resolve-incidents.ts';
 import type { Settings } from '../contract/settings.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
@@ -31,6 +32,7 @@ const Input = z.object({ source: z.string().optional() });
  * Runs every five minutes. Deletes the clusters of finished tests and, if clients use the other Region, checks whether
  * this Region could host a restore. Every hour, and when invoked manually, it also checks the prerequisites of a
  * configured restore, and then publishes and returns the age in hours of the data in the latest complete backup.
+ * Each pass also resolves the incidents of failed runs whose cause has ended.
  */
 export const measureBackups =
   (ports: RestoreReadinessPorts & Pick<Ports, 'log'>, settings: Settings) =>
@@ -40,7 +42,9 @@ export const measureBackups =
     const passPorts = { ...ports, prerequisites: shareReads(ports.prerequisites) };
     const sharedIncidents = shareIncidents(ports, settings, passIntervalMs);
     return settleAll(caches, (name, cache) =>
-      checkRestoreReadiness(passPorts, settings, { name, cache, isOnDemand: isForced, sharedIncidents }),
+      checkRestoreReadiness(passPorts, settings, { name, cache, isOnDemand: isForced, sharedIncidents }).finally(() =>
+        resolveRunIncidents(ports, settings, name),
+      ),
     );
   };
 

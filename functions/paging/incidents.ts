@@ -1,5 +1,5 @@
 import { parseExecutionName } from '../contract/execution-name.ts';
-import type { Outage } from '../contract/journal.ts';
+import type { Incident, Outage } from '../contract/journal.ts';
 import type { IncidentChanges } from '../contract/message.ts';
 import { type AlertKey, type AlertKind, multiCacheKey, type Page, type PageKind } from '../contract/page.ts';
 import type { Topic } from './outage-log.ts';
@@ -25,23 +25,30 @@ const urgentKinds: readonly PageKind[] = [
 
 /** Returns the incidents that a page opens and resolves. Pure. */
 export const getPageIncidents = (page: Page): IncidentChanges => {
-  const {
-    kind,
-    caches,
-    datastore = caches ? multiCacheKey : 'unknown',
-    region,
-    opensKey,
-    resolvesKeys = [],
-    execution,
-  } = page;
+  const { kind, caches, datastore = caches ? multiCacheKey : 'unknown', region, opensKey, resolvesKeys = [] } = page;
   const toDedupKey = (alert: string): string => `failover/${datastore}/${region}/${alert}`;
   const toResolve = resolvesKeys.map(toDedupKey);
   if (!(page.opensIncident ?? (opensKey !== undefined || urgentKinds.includes(kind)))) return { toResolve };
   if (opensKey !== undefined) return { toOpen: { key: toDedupKey(opensKey), closedBy: 'page' }, toResolve };
-  // The key is unique per run, so that an incident left open by mistake cannot suppress the next run's page.
-  const { occasion = execution && parseExecutionName(execution) } = page;
-  const prefix = kind.toUpperCase();
-  return { toOpen: { key: toDedupKey(occasion ? `${prefix}/${occasion}` : prefix), closedBy: 'person' }, toResolve };
+  return { toOpen: { key: toDedupKey(getRunAlertKey(page)), closedBy: page.resolvedBy ?? 'person' }, toResolve };
+};
+
+/** The key is unique per run, so that an incident left open by mistake cannot suppress the next run's page. */
+export const getRunAlertKey = ({
+  kind,
+  execution,
+  occasion = execution && parseExecutionName(execution),
+}: Page): string => (occasion ? `${kind.toUpperCase()}/${occasion}` : kind.toUpperCase());
+
+/**
+ * An approval request outside an outage has no end-of-outage page. Its run waits for the response, so any later page
+ * of that run resolves the request's incident.
+ */
+export const withClosedRequest = (page: Page, { approval, outage }: Partial<Incident>): Page => {
+  if (page.kind === 'question') return { ...page, resolvedBy: 'run' };
+  if (!approval || approval.owner !== page.execution) return page;
+  if (outage?.told.some(({ topic, at }) => topic === 'question' && at >= approval.askedAt)) return page;
+  return { ...page, resolvesKeys: [...(page.resolvesKeys ?? []), `QUESTION/${parseExecutionName(approval.owner)}`] };
 };
 
 interface AlertContext {

@@ -59,7 +59,13 @@ export const createBackupTasks = (scope: Construct, { context, grants }: TaskPro
       grants.readBackups,
       grants.removeBackups,
     ]),
-    CloseBackup: task('CloseBackup', [grants.publishPages, grants.emitEvents, grants.removeSnapshots]),
+    CloseBackup: task('CloseBackup', [
+      grants.publishPages,
+      grants.emitEvents,
+      grants.removeSnapshots,
+      // Without the journal, an operator resolves the incident of a failed or suspect backup.
+      ...(context.config.pager && hasRoom(context) ? [grants.readJournal, grants.putJournalItems] : []),
+    ]),
   };
 };
 

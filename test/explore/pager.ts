@@ -13,13 +13,15 @@ export interface Alert {
   readonly state: string;
   readonly subject: string;
   readonly text: string;
-  /** The text says that the incident must be resolved manually. */
+  /** The text says that the incident must be resolved manually, or by a run that may never succeed. */
   readonly isForPeople: boolean;
 }
 
 export const parseAlert = ({ at, region = '', detail = {} }: Entry): Alert => {
   const { AlarmName, NewStateValue, AlarmDescription } = JSON.parse(String(detail.message));
-  const needsManualResolution = AlarmDescription.includes(resolutionNotes.person);
+  const needsManualResolution = Object.entries(resolutionNotes).some(
+    ([resolver, note]) => resolver !== 'page' && AlarmDescription.includes(note),
+  );
   return {
     at,
     region,

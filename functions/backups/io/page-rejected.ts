@@ -3,6 +3,7 @@ import { isGdfDryRun, parseExecutionName } from '../../contract/execution-name.t
 import type { PageMove } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CaughtError } from '../../contract/run-state.ts';
+import type { Recovery } from '../../contract/tracked-incidents.ts';
 import type { Ports } from '../../ports.ts';
 import { describeCaughtError, getRemedy } from '../../shared/errors.ts';
 import { otherErrorSection } from '../../shared/runbook-link.ts';
@@ -18,12 +19,13 @@ interface RejectedRun {
   readonly request?: Readonly<Record<string, unknown>>;
   /** The cutover that the run would have made. */
   readonly move?: PageMove | undefined;
+  readonly resolvedBy: Recovery | undefined;
 }
 
 /** Pages a run that failed in its first step, and returns the execution's output. */
 export const pageRejectedRun = async (
   { pager }: Pick<Ports, 'pager'>,
-  { workflow, cache, region, execution, error, request, move }: RejectedRun,
+  { workflow, cache, region, execution, error, request, move, resolvedBy }: RejectedRun,
 ) => {
   const reason = error ? describeCaughtError(error) : 'no error was reported';
   if (!isGdfDryRun(parseExecutionName(execution)))
@@ -35,6 +37,7 @@ export const pageRejectedRun = async (
       headline: `${workflow} did not start`,
       clients: { state: 'unchecked' },
       move,
+      resolvedBy,
       action: advice`Nothing was changed. ${getRemedy(error?.Error ?? '') ?? 'Start it again.'}`,
       facts: [reason],
       requests: [

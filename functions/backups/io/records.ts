@@ -11,6 +11,7 @@ import type { Journal } from '../../ports.ts';
 import { type ClusterRecordKey, readClusterRecord } from '../../state/io/cluster-record.ts';
 import { getBackedUpCache, type LocalCache } from '../catalog.ts';
 import { getIdIfSpare } from '../clusters.ts';
+import { isDefaultTest } from '../recoveries.ts';
 import { getLastKeyCount } from '../watch/cluster-record.ts';
 
 /** The keys of a cache's journal records. They contain a space, so they cannot collide with an execution name. */
@@ -29,7 +30,7 @@ export const recordRestoreTest = async (
   { cache, region, asked, measured, nodeType, reason, closedAt }: RestoreReport,
   { execution, config }: { readonly execution: Execution; readonly config: Config },
 ): Promise<void> => {
-  if (asked?.backup !== undefined || asked?.nodeType !== undefined) return;
+  if (!isDefaultTest({ asked })) return;
   const testRun = { at: closedAt, execution: execution.name };
   const tests: LastTests = measured
     ? {

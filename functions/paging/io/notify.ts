@@ -4,7 +4,7 @@ import type { IncidentRole } from '../../contract/shared-incidents.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
-import { getPageAlerts, getPageIncidents, listIncidentsAfterPage } from '../incidents.ts';
+import { getPageAlerts, getPageIncidents, listIncidentsAfterPage, withClosedRequest } from '../incidents.ts';
 import type { Topic } from '../outage-log.ts';
 import {
   beganAfterRecovery,
@@ -47,7 +47,7 @@ interface PageUpdate {
 export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<boolean> => {
   const { datastore, topic, skipsDeduplication, opensNewIncident, since, page } = update;
   const now = ports.clock.now().getTime();
-  const { outage, gameDayPause } = await readPageHistory(ports, datastore);
+  const { outage, gameDayPause, approval } = await readPageHistory(ports, datastore);
   const previous = await discardSwitchoverPause(ports, update, outage);
   if (!skipsDeduplication && !opensNewIncident && !isPageDue(previous, topic, now)) {
     logSuppressedPage(ports, { datastore, about: topic, reason: 'AlreadyPaged' });
@@ -56,7 +56,7 @@ export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<
   const isOutageOpen = previous !== undefined && !hasEnded(previous, now);
   const outageStart =
     since === undefined && !isOutageOpen ? undefined : recordOutagePage(previous, { topic, now, since }).since;
-  const draft = page(outageStart, previous?.servedSince, gameDayPause);
+  const draft = withClosedRequest(page(outageStart, previous?.servedSince, gameDayPause), { approval, outage });
   // A manual dry run is not an outage update, and must not delay the page for a run that really is held.
   const isRecorded = shouldRecord(update, previous) && !(skipsDeduplication && draft.kind === 'dryRun');
   // If the end of an earlier outage was never paged, its incidents are still open.

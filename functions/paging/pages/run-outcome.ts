@@ -72,8 +72,9 @@ export const buildRunOutcomePage = (facts: OutcomePageInput): Page => {
   const evidence = assessment?.evidence;
   const { datastore, region } = outcome;
   const hasChanged = outcome.outcome !== 'held' && outcome.outcome !== 'planned';
+  const kind = getPageKind(outcome, run);
   return {
-    kind: getPageKind(outcome, run),
+    kind,
     datastore,
     region,
     outage,
@@ -85,6 +86,7 @@ export const buildRunOutcomePage = (facts: OutcomePageInput): Page => {
     execution: run.execution.id,
     runbookSections: listRunbookSections(outcome, state.run),
     ...(hasEvidenceOfLoss(state) && { opensIncident: true }),
+    ...(kind === 'degraded' && { resolvedBy: 'publication' }),
     ...(outcome.heldBy === 'ApprovalDeclined' && getDeclineOverrides(facts)),
   };
 };

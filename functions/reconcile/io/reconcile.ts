@@ -1,4 +1,5 @@
 import { startRun } from '../../failover/io/start-run.ts';
+import { resolveEndedIncidents } from '../../paging/io/tracked-incidents.ts';
 import { buildJournalRecoveredPage } from '../../paging/pages/problem-pages.ts';
 import { getLastPagedAt } from '../../problems/active-alerts.ts';
 import { getProblemDefinition, isPagedDaily, type Problem } from '../../problems/problem.ts';
@@ -17,6 +18,7 @@ import type { AppliedPass, ObservedPass, Pass, PlannedPass, ReconcilePorts, Retr
 import { getIntentProgress } from '../pass-state.ts';
 import { planReconcile } from '../plan.ts';
 import { listPassProblems } from '../problems.ts';
+import { isPromotionComplete } from '../promotion-complete.ts';
 import { withSuccessor } from '../replaced.ts';
 import { planRetrigger } from '../retrigger.ts';
 import { toAutomationOffProblem, toFailureProblem, toHoldProblem, toNoticeProblem } from '../unresolved.ts';
@@ -179,6 +181,10 @@ const sendPages = async (ports: ReconcilePorts, pass: Pass, appliedPass: Applied
   const adoptionNotedAt = await pageAdoption(ports, appliedPass);
   await pageProblems(ports, { ...appliedPass, settings, sharedIncidents, emptiedNotedAt, adoptionNotedAt }, outage);
   await cleanUpDeadRun(ports, pass, appliedPass);
+  if (isPromotionComplete(appliedPass)) {
+    const publication = new Date(appliedPass.observation.readAt).toISOString();
+    await resolveEndedIncidents(ports, settings, { datastore: pass.name, observe: () => ({ publication }) });
+  }
 };
 
 /**

@@ -1,0 +1,53 @@
+import type { BackupReport, BackupState } from '../contract/backup-run.ts';
+import type { RestoreReport, RestoreState } from '../contract/restore.ts';
+import type { Recovery } from '../contract/tracked-incidents.ts';
+import type { Recoveries } from '../paging/tracked-incidents.ts';
+
+/* What resolves the incident of a backup or a restore, and what a finished run proves. Everything here is pure. */
+
+type RestoreResult = Pick<RestoreReport, 'outcome' | 'asked'>;
+
+/** Each Region deletes its own expired backups, so a good backup in the other Region does not end that failure. */
+export const getBackupRecovery = ({ backup, manifest, error }: BackupState): Recovery => {
+  const isOtherRegionResponsible = !backup.source && backup.refusal === undefined;
+  return error && (manifest || isOtherRegionResponsible) ? 'pruning' : 'backup';
+};
+
+export const getBackupRecoveries = ({ outcome, closedAt }: BackupReport): Recoveries => ({
+  ...(outcome === 'complete' && { backup: closedAt }),
+  ...(outcome !== 'failed' && outcome !== 'skipped' && { pruning: closedAt }),
+});
+
+/**
+ * A failed run must be repeated at least as far as it got. A held run opens an incident only during an outage. Returns
+ * undefined if no later run would show that the cause has ended.
+ */
+export const getRestoreRecovery = (
+  { outcome, asked }: RestoreResult,
+  { cluster }: Pick<RestoreState, 'cluster'>,
+): Recovery | undefined => {
+  if (asked?.test) return isDefaultTest({ asked }) ? 'test' : undefined;
+  if (outcome !== 'failed') return 'writes';
+  return asked?.existing || cluster?.isOver ? 'cutover' : 'restore';
+};
+
+export const getRestoreRecoveries = (
+  report: RestoreResult & Pick<RestoreReport, 'closedAt'>,
+  { cluster }: Pick<RestoreState, 'cluster'>,
+): Recoveries => {
+  const { outcome, asked, closedAt } = report;
+  if (asked?.test) return outcome === 'passed' && isDefaultTest(report) ? { test: closedAt } : {};
+  if (outcome === 'restored' || outcome === 'published') return getCutoverRecoveries(closedAt);
+  return outcome === 'held' && cluster?.isOver && !asked?.existing ? { restore: closedAt } : {};
+};
+
+/** `servedSince` is the end of the last outage, if this Region has recorded one. */
+export const getCutoverRecoveries = (movedAt: string | undefined, servedSince?: string): Recoveries => ({
+  restore: movedAt,
+  cutover: movedAt,
+  writes: [movedAt, servedSince].filter(Boolean).toSorted().at(-1),
+});
+
+/** A test with another backup or node type says nothing about the default restore, and vice versa. */
+export const isDefaultTest = ({ asked }: Pick<RestoreReport, 'asked'>): boolean =>
+  asked?.backup === undefined && asked?.nodeType === undefined;

@@ -1,0 +1,28 @@
+import * as z from 'zod';
+import { Instant } from './region.ts';
+
+/**
+ * An event that ends the cause of a run's incident.
+ *
+ * - `backup`: a good backup in either Region.
+ * - `pruning`: a backup run in this Region that has deleted the expired backups.
+ * - `restore`: a restore that has created its cluster, or a cutover.
+ * - `cutover`: clients are moved to another cluster in either Region.
+ * - `writes`: a cutover, or the end of the outage.
+ * - `test`: a passed restore test with the default backup and node type.
+ * - `publication`: the DNS record and the key point to the primary.
+ */
+export const Recovery = z.enum(['backup', 'pruning', 'restore', 'cutover', 'writes', 'test', 'publication']);
+export type Recovery = z.infer<typeof Recovery>;
+
+/** An incident that a run has opened. The run has ended, so the journal keeps its dedup key. */
+export const TrackedIncident = z.object({
+  /** The dedup key, without its cache and Region. */
+  key: z.string(),
+  /** A `Recovery`. A later release may store others, which must be kept. */
+  until: z.string(),
+  pagedAt: Instant,
+  /** The recovery was observed, but the incident has not been resolved yet. */
+  hasEnded: z.boolean().optional(),
+});
+export type TrackedIncident = z.infer<typeof TrackedIncident>;
