@@ -76,7 +76,7 @@ export const openRestore =
     const wasPasswordRejected = getPreviousPasswordFindings(observation.lastFindings).length > 0;
     const notes = listNotes(
       next === 'create' && !request.test && wasPasswordRejected && { code: 'StalePassword', region },
-      clients?.timeout && !request.test && { code: 'TimedOut', timeout: clients.timeout },
+      clients?.timeout && { code: 'TimedOut', timeout: clients.timeout, ...(request.test && { isTest: true }) },
       ...planNotes,
       requiresRestoreTest && request.test && backup && { code: 'Export', text: describeExport(backup.manifest) },
     );

@@ -28,6 +28,8 @@ export interface AvailabilitySignals {
    * The reason why only a test write can show whether clients can write, for example because the roles are changing.
    */
   readonly testWriteReason?: string | undefined;
+  /** With `testWriteReason`: where the check of a primary that has not been published timed out. */
+  readonly timeout?: Availability['timeout'];
   /** The reason why another cluster may be serving clients, although this cluster does not accept writes. */
   readonly otherClusterReason?: string | undefined;
   /**
@@ -109,8 +111,8 @@ const evaluateByWrite = (signals: AvailabilitySignals): Availability | undefined
 };
 
 const evaluateByData = (signals: AvailabilitySignals): Availability | undefined => {
-  const { localRegion, primary, write, data, api, clients, testWriteReason } = signals;
-  if (testWriteReason !== undefined) return { state: 'unknown', detail: testWriteReason };
+  const { localRegion, primary, write, data, api, clients, testWriteReason, timeout } = signals;
+  if (testWriteReason !== undefined) return { state: 'unknown', detail: testWriteReason, ...(timeout && { timeout }) };
   if (data?.verdict === 'arriving') return inferAvailabilityFromData(signals);
   if (write?.outcome === 'passedThere') return undefined;
   const isStopped = data?.verdict === 'stopped';

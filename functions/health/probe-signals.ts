@@ -49,7 +49,8 @@ export const getSignalsFromProbes = (rawReports: readonly RegionReport[], contex
   if (primary === undefined) {
     const allParametersRead = reports.every(({ published }) => published.outcome === 'answered');
     const testWriteReason = allParametersRead ? 'nothing has been published yet' : 'no published endpoint can be read';
-    return { localRegion: 'this computer', primary: 'the primary', testWriteReason };
+    const [timeout] = reports.flatMap((report) => getRecentCheck(report, context)?.probe.failedWrite?.timeout ?? []);
+    return { localRegion: 'this computer', primary: 'the primary', testWriteReason, timeout };
   }
   const primaryContext = { ...context, primary };
   const isUnreachable = reports.find(({ region }) => region === primary)?.group.outcome === 'dark';

@@ -246,7 +246,8 @@ const getPublishedClusterSignals = (observation: Observation, input: PublishedEv
   // This Region's view of the roles may be stale. A write to the published primary is more recent evidence.
   if (primaryWithoutParameter !== undefined && !write?.wrote) {
     const testWriteReason = `ElastiCache in this Region reports ${primaryWithoutParameter} as the primary, but its parameter is missing, invalid or unreadable`;
-    return { localRegion, primary: primaryWithoutParameter, testWriteReason };
+    const timeout = primaryWithoutParameter === localRegion ? findLocalTimeout(observation) : undefined;
+    return { localRegion, primary: primaryWithoutParameter, testWriteReason, timeout };
   }
   if (published === localRegion) return getLocalCacheSignals(observation, evidence);
   return isLocalParameterStale

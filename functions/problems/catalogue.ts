@@ -82,8 +82,8 @@ export const differences = {
     causes: 'outage',
   },
   TakesNoWrites: {
-    summary: 'a shard of the primary is not accepting writes',
-    action: 'Repair the affected cluster, but save its data first.',
+    summary: 'test writes to a shard of the primary are failing',
+    action: 'Repair the affected cluster, or restore access to it. Save its data before you replace any nodes.',
     changed: 'Warning: new nodes start empty, and the other Regions will copy the empty cache.',
     blocksFailover: true,
     // A switchover pauses writes, and a promoted node takes a while to accept them.

@@ -4,7 +4,8 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
 import type { PassAssessment } from '../health/assess-observation.ts';
-import { describeWriteFailure } from '../state/local-region.ts';
+import { withTimeoutCause } from '../shared/cache-timeout.ts';
+import { describeWriteFailure, findLocalTimeout } from '../state/local-region.ts';
 import type { OwnerState } from '../state/lock.ts';
 import type { Observation } from '../state/observation.ts';
 import type { PreviousPublication } from '../state/published-parameter.ts';
@@ -82,4 +83,4 @@ export const hold = (reason: HoldReason, detail: string, resolvingRun?: Hold['re
 });
 
 export const holdForWriteFailure = (observation: Observation): Hold =>
-  hold('TakesNoWrites', describeWriteFailure(observation));
+  hold('TakesNoWrites', withTimeoutCause(describeWriteFailure(observation), findLocalTimeout(observation)));

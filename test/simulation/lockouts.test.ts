@@ -123,3 +123,28 @@ withRelease.each([
   };
   await told('spares', story, (region) => (region === oldRegion ? code : undefined));
 });
+
+test('a lockout before the first publication is paged with its possible cause, and gdf names it too', () =>
+  told({ shape: 'default', prepare: lockOut }, async (stage, gdf) => {
+    await stage.advance(6 * minuteMs);
+    expect(stage.see.published(home)).toBeUndefined();
+    const opening = /Clients may be unable to write: .*Connections time out.*\n *First check the security groups/;
+    expect(pagesOf(stage)).toMatch(opening);
+    expect(pagesOf(stage)).not.toMatch(/not accepting writes/);
+    expect((await gdf('gdf status sessions')).text).toMatch(opening);
+    for (const line of ['gdf status', 'gdf ready']) expect((await gdf(line)).text).toMatch(/time out.*security group/);
+    stage.network.mend(home, home, 'cache');
+  }));
+
+test('a restore test that a lockout blocks names the security group', () =>
+  told('spares', async (stage, gdf) => {
+    await gdf('gdf backup');
+    await stage.advance(2 * minuteMs);
+    lockOut(stage);
+    for (const line of ['gdf restore catalog --test', 'gdf restore --all --test']) {
+      const { text } = await gdf(line);
+      expect(text).toMatch(/Connections time out, so a security group/);
+      expect(text).not.toMatch(/Clients cannot write|old cluster/);
+    }
+    stage.network.mend(home, home, 'cache');
+  }));

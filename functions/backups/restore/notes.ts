@@ -269,8 +269,9 @@ const wordings = {
   // The state of the deployment.
   TimedOut: define(
     { severity: 'loss' },
-    { timeout: CacheTimeout },
-    () => 'The old cluster may still have all its data, because it only failed to respond.',
+    { timeout: CacheTimeout, isTest: flag.optional() },
+    ({ isTest }) =>
+      `The ${isTest ? 'active' : 'old'} cluster may still have all its data, because it only failed to respond.`,
   ),
   OtherRun: define(
     { severity: 'warning' },

@@ -213,7 +213,7 @@ const describeTestResult = (result: RestoreResult): Pick<Page, 'clients' | 'summ
     : [];
   if (outcome === 'held')
     return {
-      clients,
+      clients: findReportedTimeout(result) ? getVerdictWithoutCutover(result) : clients,
       action: 'The test did not run. Fix the cause below.',
       facts: listFacts({ ...result, notes: [] }),
     };

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
 import { buildFindingsPage, buildFindingsResolvedPage } from '../../../functions/backups/checks/findings-pages.ts';
+import { withNotes } from '../../../functions/backups/restore/notes.ts';
 import { buildRestoreProgressPage, buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import { buildBackupPage } from '../../../functions/backups/take/backup-page.ts';
@@ -527,4 +528,14 @@ test('the outage page and the dry run both warn if a restore may not help any li
   expect(warned(listing(home), true)).toEqual([true, true]);
   expect(warned(listing(home), false)).toEqual([false, false]);
   expect(warned(listing(home, away), true)).toEqual([false, false]);
+});
+
+test.each([
+  [tested, /^Clients may be unable to write: .*security group/m],
+  [{ ...tested, ...dryRun }, /^Clients may be unable to write: .*security group.*The active cluster/ms],
+  [dryRun, /^Clients may be unable to write: .*security group.*The old cluster/ms],
+])('a run with %j names the security group if its test write times out', (request, text) => {
+  const note = { code: 'TimedOut', timeout: 'connect', isTest: 'test' in request } as const;
+  const restore = aRestoration({ ...request, next: 'close', obstacles: ['clients may be unable to write'] });
+  expect(messageOf(ending(withNotes(restore, [note]))).body).toMatch(text);
 });
