@@ -1,8 +1,9 @@
 import { journal } from '../../functions/aws/journal.ts';
+import type { ReportedEndpoints } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { variables } from '../../functions/contract/settings.ts';
 import type { Journal } from '../../functions/ports.ts';
-import { attempt } from '../../functions/shared/call-result.ts';
+import { attempt, valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { getReconcileVariables, type Variables } from './reconcile-variables.ts';
 import type { Session } from './session.ts';
 
@@ -32,3 +33,12 @@ export const readRegionIncident = (
     attempt(async () => (await openRegionJournal(session, region)).readIncident(name)),
     shouldWait,
   );
+
+/** Reads the members' endpoints that a Region has recorded. Undefined if the read fails or times out. */
+export const readReportedEndpoints = async (
+  session: Session,
+  { name, region }: { readonly name: string; readonly region: Region },
+): Promise<readonly ReportedEndpoints[] | undefined> => {
+  const read = attempt(async () => (await openRegionJournal(session, region)).readReconcile(name));
+  return valueOrUndefined(await session.withTimeout(region, read))?.reported;
+};

@@ -107,7 +107,7 @@ export interface PageMove {
   readonly stage: 'offered' | 'done' | 'past';
   readonly from?: Region | undefined;
   readonly to: Region;
-  /** For a backed-up cache, the host of the cluster that clients were moved to. */
+  /** The host of the cluster that a backed-up cache's clients were moved to, or of the standby that is offered. */
   readonly host?: string | undefined;
   /** `silent`: the `from` Region is not responding. `lost`: a witness confirms that it is down. */
   readonly origin?: 'silent' | 'lost' | undefined;

@@ -9,6 +9,10 @@ import { names } from './names.ts';
  */
 export const route53Region = 'us-east-1';
 
+/** Whether a Region hosts the Route 53 control plane of its partition, according to the SDK's endpoint rules. */
+export const hostsRoute53 = (region: string | undefined): boolean =>
+  [route53Region, 'us-gov-west-1', 'cn-northwest-1'].some((host) => host === region);
+
 interface Cache {
   readonly dns: Dns;
   readonly replicationGroups: Readonly<Record<string, string>>;

@@ -23,6 +23,8 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
+import { findStandbyHost, getDnsWarning } from '../paging/lead/dns-warning.ts';
+import { getPromotionMove } from '../paging/pages/lines.ts';
 import { buildOutageStartedPage } from '../paging/pages/outage.ts';
 import type { Ports } from '../ports.ts';
 import { throwIfRedriven } from '../state/lock.ts';
@@ -61,7 +63,11 @@ export const promoteRegion =
     const { calledAt } = intent;
     const promotionSeconds = datastore.policy.promotion;
     if (kind === 'promote' && response === undefined && run.trigger === 'automatic')
-      await pageOutageStart(ports, { datastore: run.datastore, region, evidence, calledAt, promotionSeconds });
+      await pageOutageStart(
+        ports,
+        { datastore: run.datastore, region, evidence, calledAt, promotionSeconds },
+        observation,
+      );
     return { ...toPromotionOutput(intent, evidence.readAt), lastCheck: { decision, evidence } };
   };
 
@@ -84,10 +90,18 @@ const awaitPersistence = async (
 const pageOutageStart = async (
   ports: HandlerPorts,
   facts: Omit<Parameters<typeof buildOutageStartedPage>[0], 'outage'>,
+  observation: Observation,
 ): Promise<void> => {
-  const { datastore, evidence } = facts;
+  const { datastore, region, evidence } = facts;
   const since = evidence.badSince ?? evidence.readAt;
-  const page = (outage = new Date(since).toISOString()) => buildOutageStartedPage({ ...facts, outage });
+  // The page has no `move`, because the other caveats of an offer are about a decision that has already been made.
+  const move = getPromotionMove('offered', evidence);
+  const host = findStandbyHost(observation.state?.reported, region);
+  const dnsWarning = getDnsWarning(observation.datastore, move && { ...move, host });
+  const page = (outage = new Date(since).toISOString()) => {
+    const draft = buildOutageStartedPage({ ...facts, outage });
+    return dnsWarning ? { ...draft, facts: [dnsWarning, ...draft.facts] } : draft;
+  };
   await notifyAll(ports.log, {
     people: () => pageOnce(ports, { datastore, topic: 'began', since, page }),
   });

@@ -19,7 +19,9 @@ import { step } from '../middleware/step.ts';
 import { getApprovalDeadline } from '../paging/deadline.ts';
 import { type PagingPorts, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
+import { withStandbyHost } from '../paging/lead/dns-warning.ts';
 import { buildApprovalRequestPage } from '../paging/pages/approval.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../shared/call-result.ts';
 import { throwIfRedriven } from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 import { parsePrincipal } from '../state/principal.ts';
@@ -64,8 +66,11 @@ export const requestApproval =
       now: clock.now(),
       seconds: run.waits.approval,
     });
-    if (!(await journal.requestApproval(run.datastore, request)))
-      throw new ClaimLost(`another run took over ${run.datastore}`);
+    const [isRecorded, memory] = await Promise.all([
+      journal.requestApproval(run.datastore, request),
+      attemptOrUnknown(() => journal.readReconcile(run.datastore)),
+    ]);
+    if (!isRecorded) throw new ClaimLost(`another run took over ${run.datastore}`);
     await pageOnce(ports, {
       datastore: run.datastore,
       topic: 'question',
@@ -73,18 +78,21 @@ export const requestApproval =
       opensNewIncident: true,
       since: evaluateAvailability(getSignalsFromEvidence(evidence)).state === 'served' ? undefined : evidence.badSince,
       page: (outage, _, pause) =>
-        buildApprovalRequestPage({
-          run,
-          assessment,
-          request,
-          region,
-          token,
-          deadline: getApprovalDeadline(request, pause, clock.now().getTime()),
-          detail: check?.detail,
-          hasOtherStandby,
-          outage,
-          approveInConsole: config.approveInConsole,
-        }),
+        withStandbyHost(
+          buildApprovalRequestPage({
+            run,
+            assessment,
+            request,
+            region,
+            token,
+            deadline: getApprovalDeadline(request, pause, clock.now().getTime()),
+            detail: check?.detail,
+            hasOtherStandby,
+            outage,
+            approveInConsole: config.approveInConsole,
+          }),
+          valueOrUndefined(memory)?.reported,
+        ),
     });
     return { requestedApproval: true };
   };

@@ -7,6 +7,7 @@ import { getLastRecoveryTime } from '../health/gaps.ts';
 import { isIsolated } from '../health/standby.ts';
 import { getApprovalDeadline } from '../paging/deadline.ts';
 import { listOpenIncidents } from '../paging/incidents.ts';
+import { withStandbyHost } from '../paging/lead/dns-warning.ts';
 import { isGameDayPausing } from '../paging/lead/game-day.ts';
 import { buildApprovalReminderPage, buildGameDayPausePage } from '../paging/pages/outage.ts';
 import { buildProblemPage } from '../paging/pages/problem-pages.ts';
@@ -203,7 +204,10 @@ const buildOutagePage = (
     declinedAt: approval?.declinedAt,
     extraObservations: getExtraObservations(observation, pass.assessment),
   });
-  return { topic: `held:${decision.objections.map(({ guard }) => guard).join(',')}`, page };
+  return {
+    topic: `held:${decision.objections.map(({ guard }) => guard).join(',')}`,
+    page: withStandbyHost(page, pass.state?.reported),
+  };
 };
 
 /** Whether a difference page already covers everything that an outage page would report. */

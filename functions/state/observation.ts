@@ -77,6 +77,7 @@ export interface Observation extends DatastoreContext {
           ReconcileMemory,
           | 'obstacles'
           | 'knownHosts'
+          | 'reported'
           | 'changingSince'
           | 'primaryApiSeenAt'
           | 'acknowledgements'

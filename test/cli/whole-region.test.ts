@@ -183,7 +183,7 @@ test('approve --all lists a guard that the approval waives, even if every approv
     state: { assessment },
     clients: { state: 'unserved' },
   } as PendingApproval;
-  const lines = formatApprovalList([{ approval, leftOpen: undefined }], { flags: '', now: 0 });
+  const lines = formatApprovalList([{ approval, leftOpen: undefined }], { config, flags: '', now: 0 });
   expect(textOf(lines)).toMatch(/ TooFewConfirmations \(expected\)\n.*your approval takes its place/s);
 });
 

@@ -1,9 +1,12 @@
+import { print } from '../../../functions/contract/advice.ts';
+import type { Config } from '../../../functions/contract/config.ts';
 import { checkSecondApprover } from '../../../functions/decision/approval-response.ts';
 import { getReportedLossMs } from '../../../functions/decision/data-loss.ts';
 import { evaluateAvailability } from '../../../functions/health/availability.ts';
 import { getSignalsFromEvidence } from '../../../functions/health/signals.ts';
+import { findStandbyHost, getDnsWarning } from '../../../functions/paging/lead/dns-warning.ts';
 import { describeGameDayPause } from '../../../functions/paging/lead/game-day.ts';
-import { formatRisks } from '../../../functions/paging/pages/lines.ts';
+import { formatRisks, getPromotionMove } from '../../../functions/paging/pages/lines.ts';
 import {
   describeUnconfiguredConfirmation,
   isUnconfiguredConfirmation,
@@ -54,12 +57,15 @@ const findSkipReason = (
  */
 export const formatApprovalList = (
   list: readonly ApprovalListEntry[],
-  { flags, now }: { readonly flags: string; readonly now: number },
+  { config, flags, now }: { readonly config: Config; readonly flags: string; readonly now: number },
 ): readonly Line[] => {
   const approvals = list.flatMap(({ approval, leftOpen: skipReason }) => (skipReason ? [] : [approval]));
   const risks = Map.groupBy(
     approvals.flatMap((approval) =>
-      listRisks(approval, now).map((risk) => ({ risk, name: approval.request.asked.datastore })),
+      [...listDnsWarnings(approval, config), ...listRisks(approval, now)].map((risk) => ({
+        risk,
+        name: approval.request.asked.datastore,
+      })),
     ),
     ({ risk }) => risk,
   );
@@ -84,6 +90,13 @@ export const formatApprovalList = (
       skipReason ? [{ text: describeSkip(approval, skipReason, flags), style: 'warn' as const }] : [],
     ),
   ];
+};
+
+const listDnsWarnings = ({ region, request, state, endpoints }: PendingApproval, config: Config): readonly string[] => {
+  const datastore = config.datastores[request.asked.datastore];
+  const move = getPromotionMove('offered', state.assessment?.evidence);
+  const warning = datastore && move && getDnsWarning(datastore, { ...move, host: findStandbyHost(endpoints, region) });
+  return warning ? [print(config, warning)] : [];
 };
 
 const listRisks = (

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { createApprovalRequests } from '../../../functions/aws/approval-requests.ts';
 import type { ApprovalRequest } from '../../../functions/contract/approval.ts';
 import type { EcsService } from '../../../functions/contract/ecs-services.ts';
-import type { GameDayPause } from '../../../functions/contract/journal.ts';
+import type { GameDayPause, ReportedEndpoints } from '../../../functions/contract/journal.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { RunState } from '../../../functions/contract/run-state.ts';
@@ -12,7 +12,7 @@ import { retryWhileThrottled } from '../../../functions/shared/retry-throttled.t
 import { formatDuration } from '../../../functions/shared/time.ts';
 import { readByRegion } from '../../../functions/state/io/by-region.ts';
 import { getOwnerExecutionArn } from '../../../functions/state/lock.ts';
-import { readRegionIncident } from '../../aws/region-journal.ts';
+import { readRegionIncident, readReportedEndpoints } from '../../aws/region-journal.ts';
 import { readRestartBlockers } from '../../aws/restart-record.ts';
 import type { Session } from '../../aws/session.ts';
 import { resolveDatastore } from '../../config/datastores.ts';
@@ -37,6 +37,8 @@ export interface PendingApproval {
   /** The ECS services in `region` that are scaled to zero. */
   readonly idleServices?: readonly EcsService[];
   readonly restartBlockers?: readonly string[];
+  /** The members' endpoints, as `region` has recorded them. */
+  readonly endpoints?: readonly ReportedEndpoints[] | undefined;
 }
 
 type WaitingRun = Omit<PendingApproval, 'clients'>;
@@ -80,11 +82,12 @@ export const listPendingApprovals = async (
   const open = await Promise.all(
     pending.map(async (approval) => {
       const { region, state } = approval;
-      const [idleServices, restartBlockers] = await Promise.all([
+      const [idleServices, restartBlockers, endpoints] = await Promise.all([
         readIdleServices(session, { cache, region }),
         readRestartBlockers(session, { caches: [state.run.datastore], regions: [region] }),
+        cache.dns === 'none' ? undefined : readReportedEndpoints(session, { name, region }),
       ]);
-      return { ...approval, clients, idleServices, restartBlockers };
+      return { ...approval, clients, idleServices, restartBlockers, endpoints };
     }),
   );
   return { open, readErrors: readFailures };

@@ -2,6 +2,7 @@ import { createApprovalRequests } from '../../../functions/aws/approval-requests
 import type { Page } from '../../../functions/contract/page.ts';
 import { checkSecondApprover, toTaskResponse } from '../../../functions/decision/approval-response.ts';
 import { getApprovalDeadline } from '../../../functions/paging/deadline.ts';
+import { withStandbyHost } from '../../../functions/paging/lead/dns-warning.ts';
 import { describeGameDayPause } from '../../../functions/paging/lead/game-day.ts';
 import { formatClientsLine } from '../../../functions/paging/lead/headline.ts';
 import { withRestartBlockers } from '../../../functions/paging/lead/restart-blockers.ts';
@@ -154,9 +155,15 @@ const formatCurrentStateLines = ({
   `${region} requested approval ${formatRequestAge(request, Date.now())}, based on these observations:`,
 ];
 
-const buildRequestPage = ({ region, request, token, state }: PendingApproval): Page | undefined => {
+const buildRequestPage = ({ region, request, token, state, endpoints }: PendingApproval): Page | undefined => {
   const { run, assessment, check } = state;
-  return assessment && buildApprovalRequestPage({ run, assessment, request, region, token, detail: check?.detail });
+  return (
+    assessment &&
+    withStandbyHost(
+      buildApprovalRequestPage({ run, assessment, request, region, token, detail: check?.detail }),
+      endpoints,
+    )
+  );
 };
 
 const formatRequestLines = (session: Session, approval: PendingApproval) => {

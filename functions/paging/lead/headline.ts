@@ -15,6 +15,7 @@ import {
   listCutoverNotes,
   newHostWarning,
 } from './after-move.ts';
+import { getDnsWarning } from './dns-warning.ts';
 import { buildFirstLine, listClientCaveats } from './first-line.ts';
 import { describeGameDayPause, isGameDayPausing } from './game-day.ts';
 import { type Cache, getOverallState, listClientGroups } from './groups.ts';
@@ -98,6 +99,7 @@ export const buildHeadline = (input: HeadlineInput, cache: Cache | undefined): H
     isIdle,
     moreActions,
     warnings: [
+      cache && !hasCheckedRoute53(input, cache) ? getDnsWarning(cache, move) : undefined,
       ...(gameDay ? describeGameDayPause(gameDay.pause, gameDay.now) : []),
       isCaveatInFirstLine || !serviceWarningText ? undefined : withSeverity('stranded', serviceWarningText),
       pathWarningText,
@@ -108,6 +110,9 @@ export const buildHeadline = (input: HeadlineInput, cache: Cache | undefined): H
     notes: [...(tasks.urgent.length > 0 ? tasks.later : []), ...(move ? listCutoverNotes(move, { name, cache }) : [])],
   };
 };
+
+/** The dry run of a restore reports in a note of its own whether the record can be updated. */
+const hasCheckedRoute53 = ({ kind }: HeadlineInput, cache: Cache): boolean => kind === 'dryRun' && 'home' in cache;
 
 /** Returns only the first line, for callers that do not have the configuration. */
 export const formatClientsLine = (clients: AvailabilityVerdict): string => buildHeadline({ clients }, undefined).line;
