@@ -1,8 +1,11 @@
+import type { FailoverBlocker } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { PassAssessment } from '../health/assess-observation.ts';
 import { isIsolated } from '../health/standby.ts';
 import { describeLocalAuthFailure, findUntestedReason } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
+import type { Standby } from './facts.ts';
+import { findRespondingStandby, isFailedPrimary } from './responding-standby.ts';
 
 /** Observations by `Reconcile` that are not part of the evidence. */
 export interface ExtraObservations {
@@ -16,12 +19,15 @@ export interface ExtraObservations {
   readonly unread: string | undefined;
   /** The primary Region, if it is responding but clients are pointed to another Region. */
   readonly unpublished: Region | undefined;
+  /** In the primary Region: the standby that would take over, according to that standby's own report. */
+  readonly standby: Standby | undefined;
 }
 
-/** Pure. */
+/** `blockers` has the reports of the other Regions that this pass has queried. Pure. */
 export const getExtraObservations = (
   observation: Observation,
   { evidence, health }: PassAssessment,
+  blockers: ReadonlyMap<Region, readonly FailoverBlocker[]> = new Map(),
 ): ExtraObservations => {
   const { roles, preferred } = evidence;
   const isUnreachable = (region: Region | undefined): boolean =>
@@ -32,5 +38,6 @@ export const getExtraObservations = (
     isAuthRejected: roles.here === 'PRIMARY' && describeLocalAuthFailure(observation.touchResult) !== undefined,
     unread: roles.here === 'SECONDARY' ? findUntestedReason(observation) : undefined,
     unpublished: health.name === 'unpublished' && !isUnreachable(roles.primary) ? roles.primary : undefined,
+    standby: isFailedPrimary({ evidence, health }) ? findRespondingStandby(observation, blockers) : undefined,
   };
 };

@@ -28,7 +28,7 @@ export const buildFactsFromEvidence = (evidence: Evidence, context?: ReconcileCo
     primary: roles.primary,
     isPrimaryUnresponsive: isPrimaryUnresponsive(evidence),
     isAuthRejected: extraObservations?.isAuthRejected || confirmations.some(({ code }) => code === 'LoginRefused'),
-    standby: roles.here === 'SECONDARY' ? getStandby(evidence, extraObservations) : undefined,
+    standby: roles.here === 'SECONDARY' ? getStandby(evidence, extraObservations) : extraObservations?.standby,
     otherRegions: hasNoSecondary ? 'none' : extraObservations?.isAlone ? 'silent' : undefined,
     regionWithUnknownRole: roles.here === 'unknown' ? here : undefined,
     separated,

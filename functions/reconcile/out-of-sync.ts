@@ -32,14 +32,17 @@ export const detectOutOfSyncRegions = (
   observation: Observation,
   blockers: Causes['blockers'] = new Map(),
 ): Problem | undefined => {
-  const descriptions = [...listOutOfSyncRegions(observation)].map(
+  const outOfSync = listOutOfSyncRegions(observation);
+  const descriptions = [...outOfSync].map(
     ([region, { primaryRegion, epoch }]) =>
       `the parameter in ${region} still points to ${primaryRegion} (epoch ${formatEpoch(epoch)})`,
   );
   if (descriptions.length === 0) return undefined;
-  const [cause] = [...blockers].flatMap(([region, regionBlockers]) =>
-    regionBlockers.filter(preventsParameterSync).map(({ reason }) => ({ reason, region })),
-  );
+  const [cause] = [...blockers]
+    .filter(([region]) => outOfSync.has(region))
+    .flatMap(([region, regionBlockers]) =>
+      regionBlockers.filter(preventsParameterSync).map(({ reason }) => ({ reason, region })),
+    );
   return {
     reason: 'NotFollowing',
     detail: `${descriptions.join('; ')}; the primary is ${observation.localRegion}`,

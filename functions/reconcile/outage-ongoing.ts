@@ -202,7 +202,7 @@ const buildOutagePage = (
     decision,
     evidence: { ...evidence, ...getPreferredUnreachability(observation, evidence) },
     declinedAt: approval?.declinedAt,
-    extraObservations: getExtraObservations(observation, pass.assessment),
+    extraObservations: getExtraObservations(observation, pass.assessment, pass.causes.blockers),
   });
   return {
     topic: `held:${decision.objections.map(({ guard }) => guard).join(',')}`,

@@ -24,6 +24,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/edited-parameters.test.ts',
     'test/simulation/empty-restore.test.ts',
     'test/simulation/first-deployment.test.ts',
+    'test/simulation/first-pages.test.ts',
     'test/simulation/garbled.test.ts',
     'test/simulation/grouped-paging.test.ts',
     'test/simulation/isolated-network.test.ts',

@@ -86,4 +86,5 @@ export const nothingBeside: ExtraObservations = {
   isAuthRejected: false,
   unread: undefined,
   unpublished: undefined,
+  standby: undefined,
 };

@@ -14,6 +14,7 @@ import type { PassAssessment } from '../../health/assess-observation.ts';
 import type { Availability } from '../../health/availability.ts';
 import { withFullStop } from '../../shared/sentence.ts';
 import { formatTime } from '../../shared/time.ts';
+import { gdfCommand } from './gdf-command.ts';
 import {
   buildOverrideRequest,
   formatEmptyNodesWarning,
@@ -54,6 +55,8 @@ export const buildUnavailablePage = (facts: UnavailableFacts): Page => {
   const isBlocked =
     isPrimary || blockers.some(({ guard }) => guard !== 'TooFewConfirmations' || decision.action === 'hold');
   const [firstSection = 'Holds', ...otherSections] = blockers.map(({ guard }) => guard);
+  // The primary Region may name a standby, but only the standby has the evidence to offer the failover.
+  const isOffer = !isPrimary && getFailoverTarget(adviceFacts) !== undefined;
   const override = buildOverrideInput({ datastore, decision, evidence });
   const opening = {
     headline: getChangeHeadline(evidence),
@@ -68,15 +71,15 @@ export const buildUnavailablePage = (facts: UnavailableFacts): Page => {
     ...page,
     facts: [
       ...(readFailure === undefined ? [] : [withFullStop(`The cache in ${region} could not be read: ${readFailure}`)]),
-      ...(isPrimary ? listRepairWarnings(step, region) : formatFailoverImpact(evidence)),
+      ...(isPrimary
+        ? [...listRepairAlternative(step, facts), ...listRepairWarnings(step, region)]
+        : formatFailoverImpact(evidence)),
       ...(isBlocked ? [] : [explainInaction(outage, declinedAt)]),
       ...blockers.map(formatGuardViolation),
     ],
     details: formatReconcileEvidence(evidence),
-    move: getFailoverTarget(adviceFacts) ? getPromotionMove('offered', evidence) : undefined,
-    requests: getFailoverTarget(adviceFacts)
-      ? [buildOverrideRequest(region, override, { isOutage: true, step: step.code, evidence })]
-      : [],
+    move: isOffer ? getPromotionMove('offered', evidence) : undefined,
+    requests: isOffer ? [buildOverrideRequest(region, override, { isOutage: true, step: step.code, evidence })] : [],
     runbookSections: [firstSection, ...otherSections],
   };
 };
@@ -114,6 +117,16 @@ export const formatFailoverImpact = (evidence: Evidence): Advice[] =>
       ];
 
 const isRoleUnknown = ({ roles, separated }: Evidence): boolean => roles.here === 'unknown' && separated === undefined;
+
+/** The standby's page may never arrive, so the primary Region's page also leads to the failover. */
+const listRepairAlternative = (step: Step, { datastore, region }: OutageFacts): Advice[] => {
+  const repair = `To recover without a failover, repair the cluster in ${region}.`;
+  if (step.code !== 'FailOver') return step.code === 'RepairStandby' ? [repair] : [];
+  return [
+    advice`To see whether ${step.region} has requested approval, and how to fail over, run: ${gdfCommand('status', datastore)}`,
+    repair,
+  ];
+};
 
 /** Another Region may have the last copy of the data, and would lose it when the primary's nodes are replaced. */
 const listRepairWarnings = ({ code }: Step, region: Region): string[] => {

@@ -1,3 +1,4 @@
+import { isFailedPrimary, listRespondingStandbys } from '../../advice/responding-standby.ts';
 import type { FailoverBlocker, GameDayPause } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
@@ -34,11 +35,15 @@ const fetchGameDayPause = async (
 
 const fetchBlockers = async (
   { functions }: FunctionPorts,
-  { observation }: PlannedPass,
+  { observation, assessment }: PlannedPass,
 ): Promise<Causes['blockers']> => {
-  const fetchFromRegion = async (region: Region): Promise<[Region, readonly FailoverBlocker[]]> => {
+  const fetchFromRegion = async (region: Region): Promise<[Region, readonly FailoverBlocker[]][]> => {
     const response = await attemptOrUnknown(() => functions.listFailoverBlockers(region, observation.name));
-    return [region, valueOrUndefined(response) ?? []];
+    return response.outcome === 'answered' ? [[region, response.value]] : [];
   };
-  return new Map(await Promise.all([...listOutOfSyncRegions(observation).keys()].map(fetchFromRegion)));
+  const regions = new Set([
+    ...listOutOfSyncRegions(observation).keys(),
+    ...(isFailedPrimary(assessment) ? listRespondingStandbys(observation) : []),
+  ]);
+  return new Map((await Promise.all([...regions].map(fetchFromRegion))).flat());
 };

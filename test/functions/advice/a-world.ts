@@ -10,7 +10,8 @@ import { assessObservation } from '../../../functions/health/assess-observation.
 import { toFailedWrite } from '../../../functions/health/failed-write.ts';
 import { findStandbyDownReason } from '../../../functions/health/standby.ts';
 import { getOutageSeverity } from '../../../functions/paging/severity.ts';
-import { reviewAlerts } from '../../../functions/problems/active-alerts.ts';
+import { listFailoverBlockers, reviewAlerts } from '../../../functions/problems/active-alerts.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, east, instant, memberView, now, sessions, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
@@ -87,6 +88,31 @@ const probeIn = (world: World, region: string): ProbeMemory | undefined => {
     probe = { ...applyCheckResult(probe, check), failedWrite: toFailedWrite(response, { role, to: east }) };
   }
   return probe;
+};
+
+/** Returns the primary Region's assessment of a world, given what each standby has stored. */
+export const observePrimary = (world: World, { regions }: Status) => {
+  const observation = primaryLost({
+    localRegion: east,
+    datastore: datastoreOf(world),
+    clientAlarms: [],
+    groups: new Map(regions.map(({ region, group }) => [region, group])),
+    published: new Map(regions.map(({ region, published }) => [region, published])),
+    member: answered(memberView(east, 'PRIMARY')),
+    touchResult: answered(touchIn(world, east, 0)),
+    probe: probeIn(world, east),
+  });
+  const assessed = assessObservation(
+    observation,
+    valueOrUndefined(regions.find(({ region }) => region === east)?.state),
+  );
+  const blockers = new Map(
+    regions.flatMap(({ region, state }) =>
+      state.outcome === 'answered' ? [[region, listFailoverBlockers(state.value)] as const] : [],
+    ),
+  );
+  const extraObservations = getExtraObservations(observation, assessed, blockers);
+  return { evidence: assessed.evidence, availability: assessed.health.availability, extraObservations };
 };
 
 export const parts = ['group', 'published', 'probe', 'incident', 'state', 'alarms'] as const;

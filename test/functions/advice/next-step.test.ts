@@ -25,7 +25,7 @@ import { answered, failed, primaryLost, recordOf } from '../../support/readings.
 import { aRun } from '../../support/run.ts';
 import { config, east, groupView, instant, now, outside, sessions, west } from '../../support/sessions.ts';
 import { third } from '../../support/three-regions.ts';
-import { calm, observeWorld, parts, worlds } from './a-world.ts';
+import { calm, observePrimary, observeWorld, parts, type World, worlds } from './a-world.ts';
 
 const always = <T>(values: fc.Arbitrary<T>, rule: (value: T) => void, numRuns = 400): void =>
   fc.assert(fc.property(values, rule), { seed: Number(process.env.SEED ?? 42), numRuns, includeErrorInReport: true });
@@ -76,6 +76,33 @@ test('a page, a stopped run, gdf status and gdf ready agree on the verdict and t
       return expect(collectStatusFacts(status)).toMatchObject({ standby: undefined, detachingRegion: third });
     expect(describeNextStep(status)?.slice(0, printed(page.action).length)).toBe(page.action && printed(page.action));
   }));
+
+const buildPrimaryPage = (world: World, status: Status) => {
+  const pass = observePrimary(world, status);
+  const decision = decide(pass.evidence, sessions.policy, now);
+  return buildUnavailablePage({ datastore: 'sessions', region: east, outage: instant(now), decision, ...pass });
+};
+
+test('the primary Region gives the same advice as gdf, and so as the standby, but offers no run of its own', () =>
+  always(worlds, (drawn) => {
+    const world = { ...drawn, membership: 'associated', change: 'none' } as const;
+    // The primary Region does not know that a standby is unable to take over for any reason but its cache.
+    if (['well', 'Region lost'].includes(world.primary) || ['unread', 'unable'].includes(world.preferred)) return;
+    const { status } = observeWorld(world);
+    const { action, requests = [], move } = buildPrimaryPage(world, status);
+    expect(describeNextStep(status)?.slice(0, printed(action).length)).toBe(printed(action));
+    expect([requests, move]).toEqual([[], undefined]);
+  }));
+
+test('the primary Region advises a repair if no standby has reported, and otherwise offers it as the alternative', () => {
+  const world = { ...calm, primary: 'nodes lost' } as const;
+  const unreported = buildPrimaryPage(world, observeWorld(world, [[west, 'state']]).status);
+  expect(printed(unreported.action)).toMatch(/^Repair the cluster in us-east-1/);
+  const { facts } = buildPrimaryPage(world, observeWorld(world).status);
+  expect(facts.map((fact) => printed(fact)).join('\n')).toMatch(
+    /gdf status sessions\n.*repair the cluster in us-east-1/,
+  );
+});
 
 const unreadParts = fc.array(fc.tuple(fc.constantFrom(east, west), fc.constantFrom(...parts)), {
   minLength: 1,

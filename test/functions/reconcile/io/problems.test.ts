@@ -132,7 +132,9 @@ test.each<[string, Change]>([
   really({ promotion: 'refuses-writes' })(it);
   happen(it);
   await minutes(it, 8);
-  expect(it.pages.map(({ body }) => body.split('\n')[1])).toEqual([expect.stringMatching(/^Repair the cluster/)]);
+  expect(it.pages.map(({ body }) => body.split('\n')[1])).toEqual([
+    expect.stringMatching(/^Decide whether to fail over/),
+  ]);
 });
 
 test('a new primary that cannot read its parameter pages about it, because nothing else explains why it is not published', async () => {
