@@ -38,6 +38,7 @@ test('after gdf move, one incident covers all caches, and gdf status fails until
         expect(await gdf(`gdf status${name}`)).toMatchObject(
           saying(1, /production\/web uses .* scaled to zero in us-west-2/),
         );
+      expect((await gdf('gdf status')).text).toMatch(/legacy +accepted .* no tasks +fix/);
       await gdf(back);
       await stage.advance(5 * minuteMs);
     });

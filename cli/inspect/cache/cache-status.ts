@@ -9,7 +9,7 @@ import type { PrintOptions } from '../../output/format-advice.ts';
 import { selectNotes } from '../../output/notes.ts';
 import { indented, type Line, type Piece, table } from '../../output/text.ts';
 import { isRegionUnreachable, listUnreachableCodes } from '../datastore/read-region.ts';
-import { hasSplitIncident, listStrandedDetails } from '../services/service-layout.ts';
+import { hasSplitIncident, hasStrandedIncident } from '../services/service-layout.ts';
 import { areAllServicesCurrent, formatServiceLines, toServicesJson } from '../services/service-status.ts';
 import { formatHeadline, formatHeadlineNotes } from '../status/report.ts';
 import { formatStep } from '../status/steps.ts';
@@ -49,7 +49,7 @@ export const isCacheHealthy = (cacheState: CacheState): boolean =>
   isCacheWritable(cacheState) &&
   areAllServicesCurrent(cacheState.services) &&
   !hasSplitIncident(cacheState) &&
-  listStrandedDetails(cacheState).length === 0 &&
+  !hasStrandedIncident(cacheState) &&
   !hasOverdueWrites(cacheState);
 
 const toRow = (source: CacheRegion, { cache, now }: CacheState): readonly Piece[] => {

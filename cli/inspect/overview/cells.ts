@@ -35,8 +35,12 @@ export const formatWritesCell = (
 };
 
 /** Shows the worst service state, or how many services are in an unreachable Region. */
-export const formatServicesCell = (services: readonly RegionalServiceState[] = []): Piece | undefined => {
+export const formatServicesCell = (
+  services: readonly RegionalServiceState[] = [],
+  isStranded = false,
+): Piece | undefined => {
   if (services.length === 0) return undefined;
+  if (isStranded) return danger('no tasks');
   const laggingStates = listLaggingServices(services).map(({ state }) => state);
   if (laggingStates.includes('stuck')) return danger('stuck');
   const worstState = laggingStates.find((state) => state !== 'restarting') ?? laggingStates[0];

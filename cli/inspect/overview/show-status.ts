@@ -12,7 +12,7 @@ import { listOpenProblems } from '../datastore/open-problems.ts';
 import { getReportedRole, listRegionReads, type RegionStatus } from '../datastore/read-region.ts';
 import { readStatus, type Status } from '../datastore/read-status.ts';
 import { formatDatastoreStatus } from '../datastore/status-lines.ts';
-import { hasSplitIncident, listStrandedDetails } from '../services/service-layout.ts';
+import { hasSplitIncident, hasStrandedIncident } from '../services/service-layout.ts';
 import { areAllServicesCurrent, toServicesJson } from '../services/service-status.ts';
 import { ignoredCachesWarning, type OverviewData } from './frame.ts';
 import { formatStatusOverview } from './status-overview.ts';
@@ -62,7 +62,7 @@ const isHealthy = (status: Status): boolean =>
   canAllWrite(status) &&
   areAllServicesCurrent(status.services) &&
   !hasSplitIncident(status, 'datastores') &&
-  listStrandedDetails(status).length === 0;
+  !hasStrandedIncident(status);
 
 /** Explains the failed reads. An unreachable Region is omitted, because its row already shows that. */
 const describeFailures = (

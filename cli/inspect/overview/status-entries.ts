@@ -16,6 +16,7 @@ import { getHighestPublished, hasSecondWriter } from '../datastore/clients.ts';
 import { buildDatastoreReport } from '../datastore/datastore-report.ts';
 import { collectStatusFacts } from '../datastore/facts.ts';
 import type { Status } from '../datastore/read-status.ts';
+import { hasStrandedIncident } from '../services/service-layout.ts';
 import type { StatusReport } from '../status/report.ts';
 import { formatBackupCell, formatServicesCell, formatStandbyCell, formatWritesCell } from './cells.ts';
 import type { Cells } from './frame.ts';
@@ -51,7 +52,7 @@ export const buildDatastoreStatusEntry = (status: Status, options: PrintOptions)
       // The roles are unknown during an outage.
       REGION: getHighestPublished(regions)?.primaryRegion ?? warning('unknown'),
       FALLBACK: formatStandbyCell(status),
-      SERVICES: formatServicesCell(services),
+      SERVICES: formatServicesCell(services, hasStrandedIncident(status)),
     },
     isEligibleForAll: facts.regionsAwaitingApproval.length > 0,
     deadline: findApprovalDeadline(status, getNextStep(facts)),
@@ -87,7 +88,11 @@ export const buildCacheStatusEntry = (cacheState: CacheState, options: PrintOpti
     steps: [...report.steps, findFailbackStep(cacheState) ?? []].flat(),
     name,
     kind: 'backed-up cache',
-    cells: { ...clientCells, FALLBACK: formatBackupCell(cacheState), SERVICES: formatServicesCell(services) },
+    cells: {
+      ...clientCells,
+      FALLBACK: formatBackupCell(cacheState),
+      SERVICES: formatServicesCell(services, hasStrandedIncident(cacheState)),
+    },
     isEligibleForAll: outage !== undefined,
     condition: step === 'Restore' ? condition : undefined,
   };

@@ -47,6 +47,8 @@ export const listStrandedDetails = ({ name, layout }: WithLayout): readonly stri
   return [...new Set(alerts.map(getAlertDetail))];
 };
 
+export const hasStrandedIncident = (context: WithLayout): boolean => listStrandedDetails(context).length > 0;
+
 /** `Restart` records a new host at once, but updates its findings only once a minute. */
 export const withoutEndedSplits = (config: Config, record: RestartRecord): RestartRecord => {
   const placements = placeServices(config, getRecordedLocations(record));
