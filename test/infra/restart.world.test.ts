@@ -67,12 +67,26 @@ test('Restart may describe the clusters in every Region of its caches, and has n
   ]);
 });
 
-test('Restart may read executions only if a service has several caches, and may not start or stop any', () => {
+test('Restart may invoke only Restart, in the other Regions that list a service', () => {
+  const sessions = { ...demo.datastores.sessions, ecsServices };
+  const both = { ...sessions, ecsServices: { ...ecsServices, 'us-east-1': ecsServices['us-west-2'] } };
+  const targets = [sessions, both].map((datastore) =>
+    grantsIn(memberStack(defineConfig({ ...demo, datastores: { sessions: datastore } } as never), 'us-west-2'))
+      .filter(({ holder, actions }) => holder === 'RestartRestart' && actions.includes('lambda:InvokeFunction'))
+      .flatMap(({ resources }) => resources),
+  );
+  expect(targets).toEqual([[], [`arn:aws:lambda:us-east-1:${demo.account}:function:failover-Restart`]]);
+});
+
+test('Restart may read only game days unless a service has several caches, and may not start or stop any', () => {
   const listGrants = (config: typeof listing) =>
     grantsIn(memberStack(config, 'us-west-2')).filter(
       ({ holder, actions }) => holder.endsWith('Restart') && actions.some((action) => action.startsWith('states:')),
     );
-  expect(listGrants(listing)).toEqual([]);
+  expect(listGrants(listing).flatMap(({ resources }) => resources)).toEqual([
+    `arn:aws:states:us-west-2:${demo.account}:stateMachine:game-day`,
+    `arn:aws:states:us-west-2:${demo.account}:execution:game-day:*`,
+  ]);
   const shared = defineConfig({ ...listing, backups: { catalog: { ...demo.backups?.catalog, ecsServices } } } as never);
   expect(listGrants(shared)).toMatchObject([
     {
