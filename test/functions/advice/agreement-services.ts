@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import type { Status } from '../../../cli/inspect/datastore/read-status.ts';
 import { evaluateStoredAvailability } from '../../../cli/inspect/datastore/stored-availability.ts';
+import { getServiceLayout } from '../../../cli/inspect/services/service-layout.ts';
 import type { Config, Datastore } from '../../../functions/contract/config.ts';
 import { listEcsServices, listRegionsWithServices } from '../../../functions/contract/ecs-services.ts';
 import type { Page } from '../../../functions/contract/page.ts';
@@ -21,6 +22,7 @@ import { answered, failed, recordOf } from '../../support/readings.ts';
 import { aRun } from '../../support/run.ts';
 import { config as base, east, sessions, west } from '../../support/sessions.ts';
 import { after, aNote, aService, at, container, deployed } from '../restart/fixtures.ts';
+import { noRuns } from '../restart/io/twins.ts';
 import { calm, observeWorld, parts } from './a-world.ts';
 
 const old = deployed(-3600, { isPrimary: false });
@@ -68,7 +70,7 @@ export const simulateServices = async (world: ServiceWorld) => {
     const pages: Page[] = [];
     for (const second of times)
       for (const pass of passes) {
-        const ports = portsIn(faring, { localRegion: pass.localRegion, second, pages });
+        const ports = portsIn(faring, { localRegion: pass.localRegion, second, pages, passes });
         await pageServices(ports, pass, await watchServices(ports, pass));
       }
     const status = await statusOf(world, { datastore, passes, now: after(Math.max(...times)) });
@@ -127,7 +129,12 @@ const passIn = (world: ServiceWorld, { config, localRegion }: { config: Config; 
 
 const portsIn = (
   world: ServiceWorld,
-  { localRegion, second, pages }: { localRegion: string; second: number; pages: Page[] },
+  {
+    localRegion,
+    second,
+    pages,
+    passes,
+  }: { localRegion: string; second: number; pages: Page[]; passes: readonly RestartPass[] },
 ) => {
   const page = async (sent: Page) => void pages.push(sent);
   const ports = {
@@ -138,6 +145,13 @@ const portsIn = (
         answered(views[world.services[localRegion]?.[Number(service)] as RolloutOutcome]),
       readContainers: async (arn: string) =>
         answered(container(arn === 'without the host' ? { reads: [] } : {}).definition.value.containers),
+    },
+    runs: noRuns,
+    restarts: {
+      readRestartRecord: async (region: string) => {
+        const record = await passes.find((pass) => pass.localRegion === region)?.updateRecord((same) => same);
+        return record ? answered(record) : failed('dark');
+      },
     },
     parameters: {
       read: async (region: string) =>
@@ -167,7 +181,8 @@ const statusOf = async (
     return { region, services: listEcsServices(datastore, region), note: note ? answered(note) : failed('dark') };
   });
   const services = listServiceStates({ regions: await Promise.all(listed), published: present, now });
-  const stored = { ...healthy, datastore, regions, services };
+  const layout = getServiceLayout({ ...base, datastores: { sessions: datastore } }, await Promise.all(listed));
+  const stored = { ...healthy, datastore, regions, services, layout };
   return { ...stored, availability: evaluateStoredAvailability(stored) };
 };
 
