@@ -199,6 +199,15 @@ test.each([
 test.each([
   [4, true],
   [5, false],
+])('with %i caches and a pager, CloseBackup may track its incidents in the journal: %s', (count, may) => {
+  const policies = policiesIn(memberStack(defineConfig({ ...cheapCaches(count), pager: true }), 'us-east-1'));
+  const own = policies.filter(({ id }) => id.includes('CloseBackupRole'));
+  expect([own.length, JSON.stringify(own).includes('dynamodb:PutItem')]).toEqual([1, may]);
+});
+
+test.each([
+  [4, true],
+  [5, false],
 ])('with %i caches, Restart may list their runs, and readers may read their DNS records: %s', (count, may) => {
   const config = cheapCaches(count);
   const ecsServices = { 'us-east-1': [{ cluster: 'production', service: 'web' }] };
