@@ -13,8 +13,9 @@ export const getBackupRecovery = ({ backup, manifest, error }: BackupState): Rec
   return error && (manifest || isOtherRegionResponsible) ? 'pruning' : 'backup';
 };
 
-export const getBackupRecoveries = ({ outcome, closedAt }: BackupReport): Recoveries => ({
-  ...(outcome === 'complete' && { backup: closedAt }),
+/** A backup that was being exported during a key loss is good, but has the earlier keys. */
+export const getBackupRecoveries = ({ outcome, closedAt, dataFrom }: BackupReport): Recoveries => ({
+  ...(outcome === 'complete' && { backup: closedAt, keys: dataFrom }),
   ...(outcome !== 'failed' && outcome !== 'skipped' && { pruning: closedAt }),
 });
 

@@ -42,8 +42,18 @@ export const CompletedCutovers = z.array(RestoredCluster.required({ usedAt: true
 export type CompletedCutover = z.infer<typeof CompletedCutovers>[number];
 
 /** A loss of keys that was paged as `DATA LOST`. It occurred after `since` and was detected at `at`. */
-const KeyLoss = z.object({ since: Instant, at: Instant, isFlush: z.boolean() });
+const KeyLoss = z.object({
+  since: Instant,
+  at: Instant,
+  isFlush: z.boolean(),
+  /** A flush removed nearly all keys. Absent up to 0.7.0, which opened no incident for any flush. */
+  isFullFlush: z.boolean().optional(),
+});
 export type KeyLoss = z.infer<typeof KeyLoss>;
+
+/** Whether a backed-up cache's loss opens an incident. Deleting some of the keys is usually intentional. */
+export const isUrgentLoss = ({ isFlush, isFullFlush }: Partial<Pick<KeyLoss, 'isFlush' | 'isFullFlush'>>): boolean =>
+  !isFlush || isFullFlush === true;
 
 /** The contents of a shard at the time of a check. */
 const ShardContents = z.object({

@@ -1,9 +1,8 @@
 import type { Advice } from './advice.ts';
 import type { AvailabilityVerdict } from './availability.ts';
 import type { GameDayPause } from './journal.ts';
-import type { PageCommand, PageRequest } from './message.ts';
+import type { PageCommand, PageRequest, Resolver } from './message.ts';
 import type { Region } from './region.ts';
-import type { Recovery } from './tracked-incidents.ts';
 
 /** The subject prefix for each kind of page. Users' mail rules match on these. */
 export const subjectPrefixes = {
@@ -91,10 +90,10 @@ export interface Page {
   readonly opensKey?: AlertKey | undefined;
   readonly resolvesKeys?: readonly (AlertKey | RunAlertKey)[];
   /**
-   * What resolves the incident of a page without `opensKey`. By default, an operator does. A page with a `Recovery`
-   * must be sent through `trackIncidents`.
+   * What resolves the incident. By default, a later page does if there is an `opensKey`, and otherwise an operator. A
+   * page with a `Recovery` must be sent through `trackIncidents`.
    */
-  readonly resolvedBy?: Recovery | 'run' | undefined;
+  readonly resolvedBy?: Resolver | undefined;
   /** Whether the page opens an incident. By default, this depends on `opensKey` and the kind of page. */
   readonly opensIncident?: boolean;
   /** Makes the dedup key unique for a page without `opensKey`. Defaults to the execution name. */

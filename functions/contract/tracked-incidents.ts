@@ -2,9 +2,10 @@ import * as z from 'zod';
 import { Instant } from './region.ts';
 
 /**
- * An event that ends the cause of a run's incident.
+ * An event that ends the cause of a tracked incident.
  *
  * - `backup`: a good backup in either Region.
+ * - `keys`: a good backup of later data, which after a key loss needs an acceptance or a rollback.
  * - `pruning`: a backup run in this Region that has deleted the expired backups.
  * - `restore`: a restore that has created its cluster, or a cutover.
  * - `cutover`: clients are moved to another cluster in either Region.
@@ -12,13 +13,15 @@ import { Instant } from './region.ts';
  * - `test`: a passed restore test with the default backup and node type.
  * - `publication`: the DNS record and the key point to the primary.
  */
-export const Recovery = z.enum(['backup', 'pruning', 'restore', 'cutover', 'writes', 'test', 'publication']);
+export const Recovery = z.enum(['backup', 'keys', 'pruning', 'restore', 'cutover', 'writes', 'test', 'publication']);
 export type Recovery = z.infer<typeof Recovery>;
 
-/** An incident that a run has opened. The run has ended, so the journal keeps its dedup key. */
+/** An incident whose page is sent only once, such as a run's. The journal keeps its dedup key. */
 export const TrackedIncident = z.object({
   /** The dedup key, without its cache and Region. */
   key: z.string(),
+  /** The datastore in the dedup key, if the incident is tracked under the name of its backups. */
+  datastore: z.string().optional(),
   /** A `Recovery`. A later release may store others, which must be kept. */
   until: z.string(),
   pagedAt: Instant,

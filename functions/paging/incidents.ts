@@ -29,8 +29,8 @@ export const getPageIncidents = (page: Page): IncidentChanges => {
   const toDedupKey = (alert: string): string => `failover/${datastore}/${region}/${alert}`;
   const toResolve = resolvesKeys.map(toDedupKey);
   if (!(page.opensIncident ?? (opensKey !== undefined || urgentKinds.includes(kind)))) return { toResolve };
-  if (opensKey !== undefined) return { toOpen: { key: toDedupKey(opensKey), closedBy: 'page' }, toResolve };
-  return { toOpen: { key: toDedupKey(getRunAlertKey(page)), closedBy: page.resolvedBy ?? 'person' }, toResolve };
+  const { resolvedBy: closedBy = opensKey === undefined ? 'person' : 'page' } = page;
+  return { toOpen: { key: toDedupKey(opensKey ?? getRunAlertKey(page)), closedBy }, toResolve };
 };
 
 /** The key is unique per run, so that an incident left open by mistake cannot suppress the next run's page. */
@@ -74,33 +74,35 @@ export const getPageAlerts = (
   if (isEndTopic(topic)) {
     const hasNoOpenAlerts =
       openAlerts.length === 0 && (plannedCutoverKinds.includes(page.kind) || (previous && wasEndPaged(previous)));
-    // A difference may outlast the outage.
-    const opensKey = page.opensKey?.startsWith('DIFFERENCE/') ? page.opensKey : undefined;
+    // A difference may outlast the outage, and so does a key loss.
+    const opensKey = page.kind === 'emptied' || page.opensKey?.startsWith('DIFFERENCE/') ? page.opensKey : undefined;
+    const endedAlerts = openAlerts.filter((key) => key !== opensKey);
     // The journal may have missed a page, so the final page resolves every dedup key that an outage can have.
     const separation = openAlerts.includes('APPROVE') ? (['SEPARATE'] as const) : [];
     return {
       opensKey,
-      resolvesKeys: withPageEnds(hasNoOpenAlerts ? [] : [...outageAlerts, ...separation, ...openAlerts]),
+      resolvesKeys: withPageEnds(hasNoOpenAlerts ? [] : [...outageAlerts, ...separation, ...endedAlerts]),
     };
   }
   if (!isRecorded || page.opensIncident === false) return { opensKey: undefined, resolvesKeys: page.resolvesKeys };
   // The first approval request's incident is already acknowledged, so a separation request opens a separate one.
   const alertKey = page.opensKey === 'SEPARATE' ? page.opensKey : toAlertName(topic);
   const escalations = openAlerts.filter((key) => key.startsWith(`${alertKey}/`));
-  if (newIncidentAt && openAlerts.includes(alertKey))
+  if (newIncidentAt && (openAlerts.includes(alertKey) || escalations.length > 0))
     return { opensKey: `${alertKey}/${newIncidentAt.toISOString()}`, resolvesKeys: withPageEnds(escalations) };
   // A promotion resolves the outage's earlier incidents, so that any later failure alerts the on-call engineer again.
   const supersededAlerts = topic === 'began' ? openAlerts.filter((key) => !key.startsWith('ALARM')) : [];
-  return { opensKey: escalations[0] ?? alertKey, resolvesKeys: withPageEnds(supersededAlerts) };
+  const firstKey = page.opensKey?.startsWith(`${alertKey}/`) ? page.opensKey : alertKey;
+  return { opensKey: escalations[0] ?? firstKey, resolvesKeys: withPageEnds(supersededAlerts) };
 };
 
-/** Returns the outage's alerts that are still open after a page. */
+/** Returns the outage's alerts that are still open after a page. A key loss takes over the one that it continues. */
 export const listIncidentsAfterPage = (
-  { opensKey, resolvesKeys }: Page,
+  { kind, opensKey, resolvesKeys }: Page,
   previous: Outage | undefined,
 ): readonly AlertKey[] =>
   [...new Set([...listOpenIncidents(previous), opensKey ?? []].flat())].filter(
-    (key) => isOutageAlert(key) && !resolvesKeys?.includes(key),
+    (key) => isOutageAlert(key) && !resolvesKeys?.includes(key) && !(kind === 'emptied' && key === opensKey),
   );
 
 /** Returns the outage's alerts that no page has resolved yet. */

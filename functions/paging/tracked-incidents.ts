@@ -2,7 +2,8 @@ import type { Page, RunAlertKey } from '../contract/page.ts';
 import type { Recovery, TrackedIncident } from '../contract/tracked-incidents.ts';
 
 /*
- * A run cannot resolve its own incident, because it ends before the cause does. Everything here is pure.
+ * A run cannot resolve its own incident, because it ends before the cause does. Nor can the check that finds a key
+ * loss. Everything here is pure.
  *
  * Invariant: an incident is resolved only if a recovery was observed after the last page for each of its causes.
  */
@@ -35,7 +36,8 @@ export const listEndedKeys = (tracked: readonly TrackedIncident[]): readonly Run
     .filter(isRunAlertKey)
     .filter((key) => tracked.every((incident) => incident.key !== key || incident.hasEnded));
 
-const isRunAlertKey = (key: string): key is RunAlertKey => /^(BACKUP|FAILED|RESTORING|DEGRADED)\//.test(key);
+const isRunAlertKey = (key: string): key is RunAlertKey =>
+  /^(BACKUP|FAILED|RESTORING|DEGRADED|EMPTIED|ALARM)\//.test(key);
 
 /** Only the pager receives this page. */
 export const buildCauseEndedPage = (

@@ -17,6 +17,7 @@ interface EmptiedShards {
   readonly shards: readonly string[];
   /** No node restarted. */
   readonly isFlush: boolean;
+  readonly isFullFlush?: true;
   /** The time that `Reconcile` records after paging this loss. */
   readonly notedAt: number;
 }
@@ -36,17 +37,30 @@ export const findNewKeyLoss = ({
   const shards = listNewLosses(isFlush ? 'flushedAt' : 'emptiedAt');
   if (shards.length === 0) return undefined;
   const at = Math.max(...shards.map(({ at }) => at));
-  // A flush page does not open an incident, so it must not suppress the page for a subsequent restart.
-  return { at, shards: shards.map(({ shard }) => shard), isFlush, notedAt: isFlush ? at - sameLossWindowMs : readAt };
+  return {
+    ...describeLoss(probe, { at, isFlush }),
+    shards: shards.map(({ shard }) => shard),
+    // A flush page may not open an incident, so it must not suppress the page for a subsequent restart.
+    notedAt: isFlush ? at - sameLossWindowMs : readAt,
+  };
 };
+
+type DetectedLoss = Pick<EmptiedShards, 'at' | 'isFlush' | 'isFullFlush'>;
+
+/** `Probe` does not count keys, so a flush is full if every shard has lost its heartbeat. */
+const describeLoss = (probe: ProbeMemory | undefined, loss: DetectedLoss): DetectedLoss =>
+  loss.isFlush && probe?.shards.every(({ flushedAt = 0 }) => Math.abs(loss.at - flushedAt) <= sameLossWindowMs)
+    ? { ...loss, isFullFlush: true }
+    : loss;
 
 /** One check writes a new heartbeat, and only the next check detects that its counter has been reset. */
 const detectionDelayMs = 2 * minuteMs;
 
-export const toKeyLoss = ({ at, isFlush }: Pick<EmptiedShards, 'at' | 'isFlush'>): KeyLoss => ({
+export const toKeyLoss = ({ at, isFlush, isFullFlush }: DetectedLoss): KeyLoss => ({
   since: new Date(at - detectionDelayMs).toISOString(),
   at: new Date(at).toISOString(),
   isFlush,
+  ...(isFullFlush && { isFullFlush }),
 });
 
 /** Returns the primary's key losses that `Probe` has just detected. `Reconcile` may not have recorded them yet. */
@@ -58,7 +72,7 @@ export const listRecentKeyLosses = (probe: ProbeMemory | undefined): readonly Ke
           { at: flushedAt, isFlush: true },
         ])
         .filter(({ at }) => probe.lookedAt - at <= sameLossWindowMs)
-        .map(toKeyLoss)
+        .map((loss) => toKeyLoss(describeLoss(probe, loss)))
     : [];
 
 /**
@@ -69,10 +83,13 @@ export const listRecentKeyLosses = (probe: ProbeMemory | undefined): readonly Ke
 export const getReplicatedLoss = (
   { observation, state }: Pick<ObservedPass, 'observation' | 'state'>,
   { at }: Pick<EmptiedShards, 'at'>,
-): KeyLoss | undefined =>
-  state?.secondaryAtEpoch && isSameEpoch(state.secondaryAtEpoch, getHighestReadEpoch(observation))
-    ? toKeyLoss({ at, isFlush: observation.probe?.shards.some(({ flushedAt }) => flushedAt === at) === true })
+): KeyLoss | undefined => {
+  const { probe } = observation;
+  const isFlush = probe?.shards.some(({ flushedAt }) => flushedAt === at) === true;
+  return state?.secondaryAtEpoch && isSameEpoch(state.secondaryAtEpoch, getHighestReadEpoch(observation))
+    ? toKeyLoss(describeLoss(probe, { at, isFlush }))
     : undefined;
+};
 
 /** Lists the datastore's backups that a key loss makes suspect, from the primary Region's point of view. */
 export const listAffectedBackups = (

@@ -1,101 +1,113 @@
 import { expect, test } from '@jest/globals';
-import { hourMs, minuteMs } from '../../functions/shared/time.ts';
-import { parseOnly } from '../cli/parse-only.ts';
-import type { Gdf } from '../stage/actors/gdf.ts';
-import { backUpAll } from '../stage/nights.ts';
-import type { Shape, Stage } from '../stage/stage.ts';
-import { home, saying, told } from './with-gdf.ts';
+import { minuteMs } from '../../functions/shared/time.ts';
+import type { Gdf, GdfOutput } from '../stage/actors/gdf.ts';
+import { acceptLoss, flush, replaceCluster, replaceNodes } from '../stage/lost-keys.ts';
+import { backUpAll, collectIncidents, initDefaults } from '../stage/nights.ts';
+import type { Scenario, Stage } from '../stage/stage.ts';
+import { home, told } from './with-gdf.ts';
 
-/** Plays a story after every cache was backed up with 220 keys, and then flushed. */
-const afterFlush = (shape: Shape, story: (stage: Stage, gdf: Gdf['run']) => Promise<void>) =>
-  told(shape, async (stage, gdf) => {
+type Story = (stage: Stage, gdf: Gdf['run']) => Promise<unknown>;
+
+/** Plays a story after the first backup, and returns each incident's dedup key, state and text. */
+const play = async (setting: Partial<Scenario>, story: Story): Promise<readonly string[]> => {
+  const incidents: string[] = [];
+  await told({ ...initDefaults, profile: 'economy', ...setting }, async (stage, gdf) => {
     await backUpAll(stage, gdf);
-    for (const [name, cache] of Object.entries(stage.config.backups ?? {})) stage.of(name).caches.flush(cache.home);
-    await stage.advance(3 * minuteMs);
-    await story(stage, gdf);
+    for (const { key, resolvedAt, text } of await collectIncidents(stage, async () => void (await story(stage, gdf))))
+      incidents.push(`${key} ${resolvedAt === Infinity ? 'open' : 'resolved'}\n${text}`);
   });
+  return incidents;
+};
 
-const findPage = ({ see }: Stage, subject: RegExp): string =>
-  String(see.pages().find(({ detail }) => subject.test(String(detail?.subject)))?.detail?.message);
-
-const findLastGoodBackup = (text: string) => /The last good backup, (\S+),/.exec(text)?.[1];
-
-test.each(['spares', 'cache', 'lone-node', 'serverless'] as const)(
-  '%s: the page and gdf status offer a load and its requirements, then a rollback, and then to accept the loss',
-  (shape) =>
-    afterFlush(shape, async (stage, gdf) => {
-      for (const text of [findPage(stage, /^DATA LOST/), (await gdf('gdf status')).text]) {
-        expect(text).toMatch(/gdf load catalog.*network path.*operator policy.*left empty.*gdf restore.*--accept/s);
-        await parseOnly(String(/gdf load .*/.exec(text)));
-      }
-    }),
-);
-
-test('with a spare, the page also leads to a rollback under the same ID', () =>
-  afterFlush('spares', async (stage, gdf) => {
-    const [, options, command] = /add (--cluster-id .*)\):\n(.*)/.exec(findPage(stage, /^DATA LOST/)) ?? [];
-    expect((await gdf(`${command} ${options}`)).text).toMatch(/delete catalog-use1 and start the restore again/);
-  }));
-
-test('the overview offers one load for the caches and datastores that lost keys', () =>
-  afterFlush('sharded-backups', async (_, gdf) => {
-    expect((await gdf('gdf status')).text.match(/gdf load \w+|operator policy/g)).toEqual([
-      'gdf load NAME',
-      'operator policy',
-    ]);
-  }));
-
-test('gdf status offers no load while the cache is down', () =>
-  afterFlush('spares', async (stage, gdf) => {
-    stage.caches.kill(home);
-    await stage.advance(3 * minuteMs);
-    expect(await gdf('gdf status')).toMatchObject(saying(1, /^(?!.*gdf load).*gdf restore/s));
-  }));
+const matching = (...patterns: readonly RegExp[]) => patterns.map((pattern) => expect.stringMatching(pattern));
 
 test.each([
-  ['spares', 'catalog', 132],
-  ['spares', 'catalog', 220],
-  ['sharded-backups', 'archive', 132],
-  ['sharded-backups', 'archive', 220],
-] as const)('%s: a loss stays open until it is accepted, although %s has %i of 220 keys again', (shape, name, keys) =>
-  afterFlush(shape, async (stage, gdf) => {
-    const backup = findLastGoodBackup((await gdf(`gdf status ${name}`)).text);
-    stage.caches.store(home, keys);
-    // The datastore's next scheduled backup is a day away.
-    await (name === 'archive' ? gdf('gdf backup archive') : stage.advance(2.2 * hourMs));
-    expect(findPage(stage, /suspect/)).toContain(`gdf status ${name}`);
-    expect(await gdf(`gdf status ${name}`)).toMatchObject(
-      saying(0, new RegExp(`The last good backup, ${backup},.*gdf load ${name}`, 's')),
-    );
-    for (const each of Object.keys(stage.config.backups ?? {})) await gdf(`gdf backup ${each} --accept`);
-    await stage.advance(2 * minuteMs);
-    for (const line of ['gdf status', `gdf status ${name}`])
-      expect(await gdf(line)).toMatchObject(saying(0, /^(?!.*(gdf load|suspect|lost))/s));
-  }),
-);
+  ['cluster', 'isolated', replaceCluster, /ALARM\/\S+ open.*keys in catalog-use1 are gone.*gdf load catalog/s],
+  ['standalone node', 'lone-node', replaceNodes, /ALARM\/\S+ open.*has no replica.*gdf load catalog/s],
+] as const)('a replaced %s opens one incident, until the loss is accepted', async (_, shape, replace, pattern) => {
+  expect(await play({ shape }, replace)).toEqual(matching(pattern));
+  const accepted = await play({ shape }, (stage, gdf) => replace(stage).then(() => acceptLoss(stage, gdf)));
+  expect(accepted).toEqual(matching(/ALARM\/\S+ resolved/));
+});
 
-test('accepting says how many keys the new backup has, because the cache may have been flushed again', () =>
-  afterFlush('spares', async (_, gdf) => {
-    expect((await gdf('gdf backup --accept')).text).toMatch(/It has \d keys?, and/);
-  }));
+test.each([
+  ['the cache had a replica', { shape: 'spares' }],
+  ['incidents are not shared', { shape: 'lone-node', fewerWakes: undefined }],
+] as const)('a loss after an outage opens a second incident if %s', async (_, setting) => {
+  expect(await play(setting, replaceNodes)).toEqual(matching(/ALARM resolved/, /EMPTIED\/\S+ open/));
+});
 
-test('gdf status shows that the keys are back after the next health check', () =>
-  afterFlush('spares', async (stage, gdf) => {
-    expect((await gdf('gdf status')).text).toMatch(/counted \d keys?, and the backup has 220/);
-    stage.caches.store(home, 120);
-    await stage.advance(1.1 * minuteMs);
-    expect((await gdf('gdf status')).text).toMatch(/counted 12\d keys, and the backup has 220/);
-  }));
-
-test.each(['flush', 'restart'] as const)("a backup right after a datastore's %s is not the one to load", (cause) =>
-  told('sharded-backups', async (stage, gdf) => {
-    await backUpAll(stage, gdf);
-    const backup = /archive-\d{12}/.exec((await gdf('gdf backups archive')).text)?.[0];
-    if (cause === 'restart') stage.caches.kill(home);
-    stage.caches[cause](home);
-    stage.caches.store(home, 132);
-    await gdf('gdf backup archive');
+test.each([1, 20])('the incident of a loss does not hide an outage %i min later', async (minutes) => {
+  const incidents = await play({ shape: 'lone-node' }, async (stage) => {
+    await replaceNodes(stage);
+    await stage.advance(minutes * minuteMs);
+    stage.caches.pause(home);
+    await stage.advance(6 * minuteMs);
+    stage.caches.resume(home);
     await stage.advance(3 * minuteMs);
-    expect((await gdf('gdf status archive')).text).toMatch(new RegExp(`backup, ${backup},.*gdf load archive`));
-  }),
+  });
+  expect(incidents).toEqual(matching(/ALARM\/\S+ open/, /ALARM resolved/));
+});
+
+test('a restore of a deleted cluster resolves the incident that expected the loss', async () => {
+  const incidents = await play({ shape: 'spares' }, async (stage, gdf) => {
+    await stage.people.deleteCluster(home);
+    await stage.advance(11 * minuteMs);
+    await gdf('gdf restore catalog');
+  });
+  expect(incidents).toEqual(matching(/ALARM\/\S+ resolved/));
+});
+
+test.each(['isolated', 'serverless'] as const)(
+  '%s: flushes and the backups after them share an incident until the loss is accepted',
+  async (shape) => {
+    const incidents = await play({ shape }, async (stage, gdf) => {
+      const refillAndFlush = async () => {
+        stage.caches.store(home, 200);
+        await stage.advance(2 * minuteMs);
+        await flush(stage);
+      };
+      await flush(stage);
+      await gdf('gdf backup catalog');
+      await refillAndFlush();
+      await acceptLoss(stage, gdf);
+      await refillAndFlush();
+    });
+    expect(incidents).toEqual(matching(/EMPTIED\/flush resolved.*flushedOnPurpose/s, /EMPTIED\/flush open/));
+  },
 );
+
+test('a backup from before a flush does not resolve its incident, but a rollback does', async () => {
+  const flushDuringBackup: Story = async (stage, gdf) => {
+    stage.elasticache.delays.exportSnapshot = 8 * minuteMs;
+    await Promise.all([gdf('gdf backup catalog'), stage.advance(3 * minuteMs).then(() => flush(stage))]);
+    await stage.advance(6 * minuteMs);
+  };
+  expect(await play({ shape: 'spares' }, flushDuringBackup)).toEqual(matching(/EMPTIED\/flush open/));
+  const rolledBack = await play({ shape: 'spares' }, async (stage, gdf) => {
+    await flush(stage);
+    const findRestore = ({ text }: GdfOutput) => String(/gdf restore .*/.exec(text));
+    await gdf(findRestore(await gdf(findRestore(await gdf('gdf status')))));
+    await stage.advance(6 * minuteMs);
+  });
+  expect(rolledBack).toEqual(matching(/EMPTIED\/flush resolved/));
+});
+
+test('the deletion of most keys, but not nearly all, opens no incident', async () => {
+  const incidents = await play({ shape: 'isolated' }, async (stage) => {
+    stage.caches.flush(home);
+    stage.caches.store(home, 40);
+    await stage.advance(4 * minuteMs);
+    expect(stage.see.pages().map(({ detail }) => detail?.subject)).toEqual(matching(/^DATA LOST/));
+  });
+  expect(incidents).toEqual([]);
+});
+
+test('the flush of a datastore opens an incident only if it has backups', async () => {
+  expect(await play({ shape: 'default' }, flush)).toEqual([]);
+  const incidents = await play({ shape: 'sharded-backups' }, async (stage, gdf) => {
+    await flush(stage);
+    await acceptLoss(stage.of('archive'), gdf);
+  });
+  expect(incidents).toEqual(matching(/^failover\/sessions\/us-east-1\/EMPTIED\/flush resolved/));
+});

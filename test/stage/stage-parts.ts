@@ -111,6 +111,8 @@ export interface People {
   readonly promote: (region: string) => Promise<void>;
   readonly disassociate: (region: string) => Promise<void>;
   readonly deleteCluster: (site: Site) => Promise<void>;
+  /** Starts creating a replication group without data, as Terraform does when it replaces one. */
+  readonly createEmptyCluster: (site: Site) => Promise<void>;
   /**
    * Starts a workflow of the Region, by default `failover`, and returns the ARN of the execution. Adds `datastore` to
    * the input.

@@ -33,6 +33,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/lockouts.test.ts',
     'test/simulation/lost-keys.test.ts',
     'test/simulation/monitoring.test.ts',
+    'test/simulation/lost-keys.test.ts',
     'test/simulation/move-together.test.ts',
     'test/simulation/old-clusters.test.ts',
     'test/simulation/original-id.test.ts',

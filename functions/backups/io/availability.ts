@@ -57,8 +57,8 @@ export const checkCacheAvailability = async (
     : undefined;
   const write = delegatedWrite && delegatedWrite.reach !== 'unknown' ? delegatedWrite : response?.remote;
   const signals = getCacheSignals({ localRegion, publishedRegion: clusterRegion, write, member });
-  const hasWritableShard =
-    write?.unwritable !== undefined && write.unwritable.length < (valueOrUndefined(member)?.shards.length ?? 0);
+  const shards = valueOrUndefined(member)?.shards ?? [];
+  const hasWritableShard = write?.unwritable !== undefined && write.unwritable.length < shards.length;
   // Pages recommend pointing clients to this endpoint, so ElastiCache must have reported it.
   const lookups = checkedParameter.doubt === undefined ? (response?.names ?? []) : [];
   const dns = getDnsClientsFromLookups(cache, { resolved: lookups, endpoint: getTargetHost(parameter) });
@@ -68,6 +68,7 @@ export const checkCacheAvailability = async (
     isAuthRejected: isAuthError(write?.refusal),
     hasWritableShard,
     failedShard: hasWritableShard ? write?.unwritable?.[0] : undefined,
+    hasNoReplicas: shards.length > 0 && shards.every(({ nodes }) => nodes === 1),
     name: response?.names?.[0],
   };
 };

@@ -5,6 +5,7 @@ import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Outage } from '../../contract/journal.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Region } from '../../contract/region.ts';
+import { sharesIncidents } from '../../contract/shared-incidents.ts';
 import { listOpenIncidents } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { recordOutagePage } from '../../paging/outage-log.ts';
@@ -31,6 +32,7 @@ import { isSameCluster } from '../clusters.ts';
 import type { PageBatch, SendPage } from '../grouping/batch.ts';
 import { buildCacheMovedPage, type CompletedCacheMove, withJournalFailure } from '../watch/cache-pages.ts';
 import { withPendingCount } from '../watch/cluster-record.ts';
+import { getExpectedLossKey } from '../watch/expected-loss.ts';
 import type { ObservedCacheOutage, RecoveryOptions } from '../watch/observed-outage.ts';
 import { buildCacheDownPage, buildCacheRecoveredPage } from '../watch/outage-pages.ts';
 import { mayHaveBeenPaged, type OutagePlan, planOutage } from '../watch/plan-outage.ts';
@@ -97,7 +99,7 @@ export const pageAvailability = async (
   if (isRecorded) await pageOutage(ports, { ...watchedCache, ...checkResult, ...runs, now }, { to, page, movedAt });
   const mayHaveIncident = memory?.unrecorded.has(name) || (from && mayHaveBeenPaged(from, now.getTime()));
   if (isRecorded && mayHaveIncident && (availability.state === 'served' || availability.isAuthRejected)) {
-    const { outcome } = await resolveUnrecordedIncident(ports, watchedCache);
+    const { outcome } = await resolveUnrecordedIncident(ports, watchedCache, from);
     if (outcome === 'answered') memory?.unrecorded.delete(name);
   }
   // This Region cannot check its own cache. The error triggers the `caches-unwatched` alarm, which pages the on-call
@@ -111,6 +113,7 @@ export const pageAvailability = async (
 const resolveUnrecordedIncident = (
   { pager }: WatchPorts,
   { localRegion, name }: LocalCache,
+  outage: Outage | undefined,
 ): Promise<CallResult<unknown>> =>
   attempt(() =>
     pager.resolve({
@@ -121,7 +124,7 @@ const resolveUnrecordedIncident = (
       clients: { state: 'unchecked' },
       summary: `Resolved: the outage affecting ${name}.`,
       facts: [],
-      resolvesKeys: ['ALARM'],
+      resolvesKeys: ['ALARM' as const, getExpectedLossKey(outage) ?? []].flat(),
     }),
   );
 
@@ -138,6 +141,9 @@ const pageOutage = async (
   };
   const options = page && (await readOptions());
   const buildPage = page?.topic === 'over' ? buildCacheRecoveredPage : buildCacheDownPage;
+  // Without the journal, only an incident with the usual dedup key is certain to be resolved.
+  const mayContinue = sharesIncidents(facts.config) && !memory?.getFailure(name) && !page?.opensNewIncident;
+  const expectedLossKey = mayContinue ? getExpectedLossKey(to) : undefined;
   const send: SendPage | undefined =
     page &&
     (({ isQuiet }) =>
@@ -145,7 +151,10 @@ const pageOutage = async (
         datastore: name,
         ...page,
         page: (outage) => {
-          const draft = { ...buildPage({ ...facts, ...options, outage }), ...(isQuiet && { opensIncident: false }) };
+          const draft = {
+            ...buildPage({ ...facts, ...options, outage, expectedLossKey }),
+            ...(isQuiet && { opensIncident: false }),
+          };
           return memory?.getFailure(name) ? withJournalFailure(draft, facts) : draft;
         },
       }));

@@ -10,7 +10,7 @@ import { readLastPublished } from './records.ts';
 type ResolverPorts = Pick<BackupPorts, 'journal' | 'log' | 'objects' | 'pager'>;
 
 /**
- * Resolves the incidents of this Region's backups and restores whose cause has ended without a run here: a backup or a
+ * Resolves the incidents of this Region's backups, restores and key losses whose cause has ended without a run here: a backup or a
  * cutover in the other Region, or the end of the outage. Never rejects.
  */
 export const resolveRunIncidents = (ports: ResolverPorts, settings: Settings, name: string): Promise<void> =>
@@ -20,9 +20,12 @@ export const resolveRunIncidents = (ports: ResolverPorts, settings: Settings, na
       const [parameter, { outage }, backups] = await Promise.all([
         readLastPublished(ports.journal, name),
         ports.journal.readIncident(name),
-        awaited.includes('backup') ? attempt(() => readBackups(ports, settings, name)) : undefined,
+        awaited.includes('backup') || awaited.includes('keys')
+          ? attempt(() => readBackups(ports, settings, name))
+          : undefined,
       ]);
       const latest = findLatestGoodBackup(markAbandonedClusterBackups(valueOrUndefined(backups) ?? [], parameter));
-      return { ...getCutoverRecoveries(parameter?.promotedAt, outage?.servedSince), backup: latest?.manifest.dataFrom };
+      const backup = latest?.manifest.dataFrom;
+      return { ...getCutoverRecoveries(parameter?.promotedAt, outage?.servedSince), backup, keys: backup };
     },
   });

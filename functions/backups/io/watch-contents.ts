@@ -1,6 +1,7 @@
 import type { WatchPorts } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
+import { trackIncidents } from '../../paging/io/tracked-incidents.ts';
 import { listPagesSinceEnd } from '../../paging/outage-log.ts';
 import { buildDataLossPage, type Rollback } from '../../paging/pages/outage.ts';
 import type { Page } from '../../paging/pages/page.ts';
@@ -15,6 +16,7 @@ import { isClusterAbsent } from '../parameter/trust.ts';
 import { isEmpty } from '../restore/compare-clusters.ts';
 import { buildClusterReturnedPage } from '../watch/cache-pages.ts';
 import { applyContentsCheck, applyReplacement, withPendingCount } from '../watch/cluster-record.ts';
+import { findIncidentExpectingLoss } from '../watch/expected-loss.ts';
 import type { CacheAvailability } from '../watch/observation.ts';
 import { type CompletedCachePass, hasUnconfirmedParameter, markUnconfirmed } from '../watch/plan-problems.ts';
 import { countKeys } from './count-keys.ts';
@@ -89,17 +91,21 @@ export const pageKeyLoss = async (ports: WatchPorts, cacheEntry: WatchedCache, p
     ]);
     const availability = hasUnconfirmedParameter(pass, state) ? markUnconfirmed(pass.availability) : pass.availability;
     const backups = { name, cache, backupRegion: localRegion, rollback };
-    await sendLossPage(ports, name, buildDataLossPage({ ...facts, ...loss, availability, backups }));
+    const page = buildDataLossPage({ ...facts, ...loss, availability, backups });
+    await sendLossPage({ ...ports, pager: trackIncidents(ports, cacheEntry) }, name, page);
     return record;
   });
 };
 
-/** If the loss follows an outage that was paged, this page also ends that outage. */
+/**
+ * If the loss follows an outage that was paged, this page also ends that outage. If the outage's first page expected
+ * the loss, this page has the same dedup key, so it opens an incident only if that one is no longer open.
+ */
 const sendLossPage = async (ports: WatchPorts, datastore: string, page: Page): Promise<unknown> => {
   const { outage } = await ports.journal.readIncident(datastore);
-  return outage && listPagesSinceEnd(outage).length > 0
-    ? pageOnce(ports, { datastore, topic: 'over', skipsDeduplication: true, page: () => page })
-    : ports.pager.page(page);
+  if (!outage || listPagesSinceEnd(outage).length === 0) return ports.pager.page(page);
+  const opensKey = page.opensIncident ? findIncidentExpectingLoss(outage) : undefined;
+  return pageOnce(ports, { datastore, topic: 'over', skipsDeduplication: true, page: () => ({ ...page, opensKey }) });
 };
 
 /** Undefined if the backups cannot be read. Never rejects. */

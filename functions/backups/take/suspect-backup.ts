@@ -1,7 +1,7 @@
 import { type Cluster, getSpareId, type WithClusters } from '../../contract/backup-clusters.ts';
 import type { Backup, WrittenManifest } from '../../contract/backup-run.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
-import type { KeyLoss } from '../../contract/lineage.ts';
+import { isUrgentLoss, type KeyLoss } from '../../contract/lineage.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { formatDateTime } from '../../shared/time.ts';
@@ -62,9 +62,9 @@ export const evaluateBackup = (
   const loss = findUnresolvedLoss(losses ?? [], { cache, lastGood: lastGoodBackup.manifest });
   if (loss && Date.parse(takenAt) > Date.parse(loss.since)) {
     const lossDescription = `the check on ${formatDateTime(loss.at)} found that the cache had lost keys`;
-    // The page about the flush did not open an incident. That is acceptable only if the cache has filled up again.
+    // A partial deletion did not open an incident. That is acceptable only if the cache has filled up again.
     return shrinkage
-      ? { doubt: `${shrinkage}: ${lossDescription}`, isQuiet: !loss.isFlush }
+      ? { doubt: `${shrinkage}: ${lossDescription}`, isQuiet: isUrgentLoss(loss) }
       : { doubt: lossDescription, isQuiet: true };
   }
   if (shrinkage) return { doubt: shrinkage, isQuiet: afterMove };

@@ -12,7 +12,7 @@ import type { RestoreState, StartedRestore } from '../../contract/restore.ts';
 import type { ShardReading } from '../../contract/touch.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { mayHaveExpired, sumShardContents } from '../contents.ts';
-import { findEmptiedShards, wasFlushed } from './key-loss.ts';
+import { findEmptiedShards, hasLostNearlyAllKeys, wasFlushed } from './key-loss.ts';
 
 /** Updates a Region's journal record for one of its clusters after each check and each restore. */
 
@@ -35,6 +35,7 @@ interface DetectedLoss {
   readonly shards: readonly string[];
   /** No node restart was detected. */
   readonly isFlush: boolean;
+  readonly isFullFlush?: true;
   /** The cause is unknown, because the cache forbids INFO or does not report which keys expire. */
   readonly isCauseUnknown?: true;
 }
@@ -65,7 +66,9 @@ export const applyContentsCheck = (
   };
   const keyLoss = detectLoss(before, { ...check, shards });
   const since = new Date(now.getTime() - checkIntervalMs).toISOString();
-  return keyLoss ? { record: withLoss(record, { since, at, isFlush: keyLoss.isFlush }), loss: keyLoss } : { record };
+  if (!keyLoss) return { record };
+  const { isFlush, isFullFlush } = keyLoss;
+  return { record: withLoss(record, { since, at, isFlush, isFullFlush }), loss: keyLoss };
 };
 
 const detectLoss = (
@@ -84,9 +87,15 @@ const detectLoss = (
     mayHaveExpired(sumEmptiedShards(before.shards), sumEmptiedShards(shards), now.getTime() - Date.parse(before.at));
   const isCauseKnown = isFlush && sumEmptiedShards(before.shards).expiring !== undefined;
   const isCauseUnknown = hasShrunk && !isCauseKnown;
+  const isFullFlush = isFlush && hasLostNearlyAllKeys(before.shards, shards);
   return isExplainedByExpiry
     ? undefined
-    : { shards: emptiedShardIds, isFlush, ...(isCauseUnknown && { isCauseUnknown }) };
+    : {
+        shards: emptiedShardIds,
+        isFlush,
+        ...(isFullFlush && { isFullFlush }),
+        ...(isCauseUnknown && { isCauseUnknown }),
+      };
 };
 
 /**

@@ -30,6 +30,12 @@ export const wasFlushed = (before: readonly ShardContents[], after: readonly Sha
   before.every(({ stream }) => after.some((current) => current.stream === stream)) &&
   sumKeys(before) - sumKeys(after) > Math.max(sumKeys(after), minFlushedKeys);
 
+/** Clients have had up to a minute to write new keys. */
+const maxShareAfterFlush = 0.1;
+
+export const hasLostNearlyAllKeys = (before: readonly ShardContents[], after: readonly ShardContents[]): boolean =>
+  sumKeys(after) <= sumKeys(before) * maxShareAfterFlush;
+
 const joinShardNames = (shards: readonly ShardContents[]): string =>
   shards
     .map(({ shard }) => shard)

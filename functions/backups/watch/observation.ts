@@ -64,6 +64,8 @@ export interface CacheAvailability extends Availability {
   readonly hasWritableShard?: boolean;
   /** In that case, the first shard that does not. */
   readonly failedShard?: string | undefined;
+  /** No shard has a replica, so a node that restarts or is replaced comes back empty. */
+  readonly hasNoReplicas?: boolean | undefined;
   /** What the cache's DNS name resolves to, if it has one. */
   readonly name?: DnsLookup | undefined;
 }

@@ -1,6 +1,7 @@
 import type { ClusterView, RestoreExecution } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { Manifest } from '../../contract/manifest.ts';
+import type { AlertKey } from '../../contract/page.ts';
 import type { RestoreFinding } from '../../contract/restore-checks.ts';
 import type { CallResult } from '../../ports.ts';
 import type { CacheOutage } from '../advice/next-step.ts';
@@ -39,6 +40,8 @@ export interface ObservedCacheOutage extends LocalCache, RecoveryOptions {
   readonly availability: CacheAvailability;
   /** Some clients may be following an unconfirmed parameter. */
   readonly hasUnconfirmed?: boolean;
+  /** The dedup key for a page that expects a key loss, if the loss may continue its incident. */
+  readonly expectedLossKey?: AlertKey | undefined;
   readonly outage: string | undefined;
   readonly now: Date;
 }

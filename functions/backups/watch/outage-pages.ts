@@ -15,6 +15,7 @@ import { isUsableStatus } from '../catalog.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { formatClusterLocation, getIdIfAmbiguous } from '../clusters.ts';
 import { getRemainingKeysBound } from '../contents.ts';
+import { continuationNotice, describeExpectedLoss } from './expected-loss.ts';
 import type { CacheAvailability } from './observation.ts';
 import type { ObservedCacheOutage, RecoveryOptions } from './observed-outage.ts';
 import { getStepGuidance } from './outage-advice.ts';
@@ -28,6 +29,8 @@ export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
   const { detail, timeout } = availability;
   const isLocal = published === localRegion;
   const step = getCacheOutageStep(outageState);
+  const expectedLoss = describeExpectedLoss(outageState);
+  const opensKey = expectedLoss.length > 0 ? outageState.expectedLossKey : undefined;
   const guidance = getStepGuidance(step, {
     ...outageState,
     blockers: outageState.blockers ?? [],
@@ -47,6 +50,8 @@ export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
     ...guidance,
     facts: [
       ...describeRunningRestore(outageState),
+      ...expectedLoss,
+      ...(opensKey ? [continuationNotice] : []),
       ...(isDeleted(outageState.used) && !outageState.run
         ? [formatReplacedClusterHint(outageState, outageState.inUse)]
         : []),
@@ -56,6 +61,7 @@ export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
       ...guidance.facts,
     ],
     execution: (outageState.run ?? outageState.stopped)?.arn,
+    opensKey,
   };
 };
 

@@ -23,17 +23,22 @@ const maxJournalWaitMs = 2000;
 
 /**
  * Returns a pager that records the incident of a page with `resolvedBy` before it sends the page. If that fails, the
- * incident says that it must be resolved manually.
+ * incident says that it must be resolved manually. `trackedAs` names a datastore's backups, if they end the cause.
  */
 export const trackIncidents = (
   { clock, journal, log, pager }: TrackingPorts,
-  { config }: Pick<Settings, 'config'>,
+  { config, trackedAs }: Pick<Settings, 'config'> & { readonly trackedAs?: string | undefined },
 ): Pager => {
   const track = async (page: Page, until: Recovery): Promise<boolean> => {
-    const { datastore = '' } = page;
+    const datastore = trackedAs ?? page.datastore ?? '';
     // A rejected request may specify any cache.
     if (!journal || !config.pager || !new Map(listConfiguredCaches(config)).has(datastore)) return false;
-    const incident = { key: getRunAlertKey(page), until, pagedAt: clock.now().toISOString() };
+    const incident = {
+      key: page.opensKey ?? getRunAlertKey(page),
+      ...(trackedAs && { datastore: page.datastore }),
+      until,
+      pagedAt: clock.now().toISOString(),
+    };
     const write = readTracked(journal, datastore)
       .then((tracked) => saveTracked(journal, datastore, withIncident(tracked, incident)))
       .then(
@@ -49,7 +54,7 @@ export const trackIncidents = (
     ...pager,
     page: async (page) => {
       const until = Recovery.safeParse(getPageIncidents(page).toOpen?.closedBy).data;
-      return pager.page(until && !(await track(page, until)) ? { ...page, resolvedBy: undefined } : page);
+      return pager.page(until && !(await track(page, until)) ? { ...page, resolvedBy: 'person' } : page);
     },
   };
 };
@@ -80,7 +85,9 @@ export const resolveEndedIncidents = async (
     if (marked.some((incident) => !tracked.includes(incident))) await saveTracked(journal, datastore, marked);
     const keys = listEndedKeys(marked);
     if (keys.length === 0) return;
-    await pager.resolve(buildCauseEndedPage({ datastore, region }, keys));
+    const getOwner = (key: string): string => marked.find((incident) => incident.key === key)?.datastore ?? datastore;
+    for (const [owner, ownKeys] of Map.groupBy(keys, getOwner))
+      await pager.resolve(buildCauseEndedPage({ datastore: owner, region }, ownKeys));
     const remaining = (await readTracked(journal, datastore)).filter(
       ({ key, hasEnded }) => !(hasEnded && keys.some((resolved) => resolved === key)),
     );
@@ -94,4 +101,4 @@ const readTracked = async (journal: Journal, datastore: string): Promise<readonl
   z.array(TrackedIncident).safeParse(parseJson(await journal.readNote(datastore, noteKey))).data ?? [];
 
 const saveTracked = (journal: Journal, datastore: string, tracked: readonly TrackedIncident[]): Promise<void> =>
-  journal.note(datastore, noteKey, JSON.stringify(tracked));
+  journal.keep(datastore, noteKey, JSON.stringify(tracked));

@@ -4,6 +4,7 @@ import type { ApprovalRequest } from '../../contract/approval.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Config } from '../../contract/config.ts';
 import type { Evidence } from '../../contract/evidence.ts';
+import { isUrgentLoss } from '../../contract/lineage.ts';
 import type { PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
@@ -171,10 +172,9 @@ export const buildDataLossPage = (
     readonly shards: readonly string[];
     /** The total number of shards. */
     readonly shardCount: number;
-    /**
-     * No node restarted. Many applications flush their cache on every deployment, so this does not open an incident.
-     */
+    /** No node restarted. */
     readonly isFlush?: boolean;
+    readonly isFullFlush?: boolean;
     readonly isCauseUnknown?: boolean;
     readonly backups?: AffectedBackups | undefined;
   },
@@ -221,8 +221,12 @@ export const buildDataLossPage = (
     ],
     requests: rollback?.requests,
     runbookSections: ['An emptied cache', ...(rollback ? ['Go back to an earlier backup'] : [])],
-    opensIncident: !isFlush,
-    occasion: new Date(at).toISOString(),
+    // Many applications flush their cache on every deployment. Only `backups` has a setting that says so.
+    opensIncident: backups ? isUrgentLoss(facts) : !isFlush,
+    // With one dedup key, further flushes join the open incident.
+    occasion: isFlush ? 'flush' : new Date(at).toISOString(),
+    // Only the Region that creates the backups sees the operator's decision.
+    ...(backups?.backupRegion === region && { resolvedBy: 'keys' }),
   };
 };
 

@@ -2,6 +2,7 @@ import { type KeyLoss, withLoss } from '../../contract/lineage.ts';
 import { metrics } from '../../contract/names.ts';
 import { createAlertStore, notifyProblems } from '../../paging/io/notify-problems.ts';
 import { escalateStandbyLoss } from '../../paging/io/standby-loss.ts';
+import { trackIncidents } from '../../paging/io/tracked-incidents.ts';
 import { buildDataLossPage } from '../../paging/pages/outage.ts';
 import { buildAdoptedPage, buildProblemPage } from '../../paging/pages/problem-pages.ts';
 import { buildProblemsResolvedPage } from '../../paging/pages/problems-resolved.ts';
@@ -66,7 +67,7 @@ export const pageProblems = async (
  * loss for the datastore's backups. Returns when a loss was last handled.
  */
 export const pageKeyLoss = async (
-  { journal, pager }: ReconcilePorts,
+  ports: ReconcilePorts,
   pass: AppliedPass & Pick<Pass, 'settings'>,
   { isEndPending }: OutageStatus,
 ): Promise<number | undefined> => {
@@ -76,7 +77,7 @@ export const pageKeyLoss = async (
   const recordLoss = async (loss: KeyLoss) => {
     const affectedBackups = listAffectedBackups(pass.settings, { datastore, ...loss });
     for (const { name } of affectedBackups)
-      await updateClusterRecord(journal, { cache: name }, (record) => withLoss(record, loss));
+      await updateClusterRecord(ports.journal, { cache: name }, (record) => withLoss(record, loss));
   };
   if (keyLoss && evidence.roles.here === 'SECONDARY') {
     const loss = getReplicatedLoss(pass, keyLoss);
@@ -99,7 +100,7 @@ export const pageKeyLoss = async (
   });
   // The page and the record are independent of each other. If either fails, the next pass repeats both.
   try {
-    if (isDue) await pager.page(page);
+    if (isDue) await trackIncidents(ports, { ...pass.settings, trackedAs: backups?.name }).page(page);
   } finally {
     await recordLoss(toKeyLoss(keyLoss));
   }

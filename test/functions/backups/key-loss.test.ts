@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { findEmptiedShards, wasFlushed } from '../../../functions/backups/watch/key-loss.ts';
+import { findEmptiedShards, hasLostNearlyAllKeys, wasFlushed } from '../../../functions/backups/watch/key-loss.ts';
 
 /** `a:1:100` is the shard `a` with the replication stream `1` and 100 keys. */
 const shards = (text: string) =>
@@ -31,4 +31,9 @@ test.each([
   [false, 'one node has restarted', 'a:1:200 b:2:200', 'a:1:1 b:3:1'],
 ])('a flush is %s if %s', (isFlush, _, before, now) => {
   expect(wasFlushed(shards(before), shards(now))).toBe(isFlush);
+});
+
+test('a cache has lost nearly all its keys if at most a tenth remain', () => {
+  const isNearlyAll = (after: string) => hasLostNearlyAllKeys(shards('a:1:500 b:2:500'), shards(after));
+  expect(['a:1:0 b:2:100', 'a:1:1 b:2:100'].map(isNearlyAll)).toEqual([true, false]);
 });

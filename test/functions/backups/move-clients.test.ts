@@ -251,6 +251,7 @@ test('a record that was overwritten with an older one is published again, becaus
     ...ports.journal,
     readIncident: async () => ({}),
     readReconcile: nothing,
+    writeReconcile: nothing,
     readNote: nothing,
     keep: nothing,
   };

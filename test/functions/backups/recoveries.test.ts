@@ -22,7 +22,7 @@ test.each([
 });
 
 test.each([
-  ['complete', ['backup', 'pruning']],
+  ['complete', ['backup', 'keys', 'pruning']],
   ['doubtful', ['pruning']],
   ['elsewhere', ['pruning']],
   ['skipped', []],

@@ -34,7 +34,13 @@ const sessions = { expiring: 990, averageTtlMs: hourMs };
 test.each<[string, string, Partial<Manifest>, Partial<BackupHistory>]>([
   ['follows a loss, although the cache has filled again', 'quiet', {}, { losses: lost(5, true) }],
   ['is small after a loss that opened an incident', 'quiet', sized(5), { losses: lost(5) }],
-  ['is small after a flush, which did not open an incident', 'waking', sized(5), { losses: lost(5, true) }],
+  ['is small after a partial deletion, which did not open an incident', 'waking', sized(5), { losses: lost(5, true) }],
+  [
+    'is small after a full flush',
+    'quiet',
+    sized(5),
+    { losses: lost(5, true).map((it) => ({ ...it, isFullFlush: true })) },
+  ],
   ['was taken just before the check that saw a loss', 'quiet', {}, { losses: lost(0.99) }],
   ['was being exported at a loss', 'no', {}, { losses: lost(0.9) }],
   ['follows a loss that was settled', 'no', {}, { losses: lost(10) }],

@@ -38,6 +38,18 @@ test('a flush is reported once, and does not hide a restart immediately after it
   expect(newsOf({ emptiedAt: ago(10) }, flush?.notedAt)).toMatchObject({ isFlush: false, at: ago(10) });
 });
 
+test('a flush is full only if every shard was flushed at about the same time', () => {
+  const isFull = (flushedAt: number | undefined) => {
+    const shards = [
+      { shard: '0', flushedAt: ago(10) },
+      { shard: '1', flushedAt },
+    ];
+    const observation = primaryLost({ probe: probeMemory({ shards }) });
+    return findNewKeyLoss({ observation, state: memory(1) })?.isFullFlush;
+  };
+  expect([ago(70), ago(600), undefined].map(isFull)).toEqual([true, undefined, undefined]);
+});
+
 test("a secondary records its primary's loss, but an old primary does not record its own", () => {
   const at = ago(10);
   const observation = primaryLost({ probe: probeMemory({ shards: [{ shard: '0', emptiedAt: at, flushedAt: at }] }) });

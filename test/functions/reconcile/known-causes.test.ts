@@ -37,8 +37,8 @@ test.each([
 
 test.each([
   ['pause', 'the other Region is paused', [['AutomationOff']]],
-  [undefined, 'a third Region reports no cause', [['AutomationOff'], []]],
-  [undefined, 'the paused Region itself finds it', []],
+  ['NotFollowing', 'a third Region reports no cause', [['AutomationOff'], []]],
+  ['NotFollowing', 'the paused Region itself finds it', []],
 ])('the cause of NotFollowing is %s, if %s', (expected, _, theirs) => {
   const blockers = new Map(
     theirs.map((all, index) => [`region-${index}`, all.map((reason) => ({ reason, detail: 'd' }))]),

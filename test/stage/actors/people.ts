@@ -69,6 +69,11 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
       const [operation, member] = deletions[services.elasticache.cluster({ region, id })?.kind ?? 'group'];
       await ask(services.elasticache.service, operation, { region, input: { [member]: id } });
     },
+    createEmptyCluster: async (site) => {
+      const { region, id } = clustersIn(world, datastore).at(site);
+      const input = { ...emptyCluster, ReplicationGroupId: id, AuthToken: world.passwords.get(datastore) };
+      await ask(services.elasticache.service, 'CreateReplicationGroup', { region, input });
+    },
     start: async (region, request = {}, { name, workflow = names.stateMachine } = {}) => {
       const machine = world.stacks
         .filter((stack) => stack.region === region)
@@ -147,6 +152,16 @@ const changeRecord = async (
   const Changes = sets.map((set) => ({ Action: action, ResourceRecordSet: { ...set, TTL: dns.ttl } }));
   const input = { HostedZoneId: dns.zone, ChangeBatch: { Changes } };
   await ask(world.services.route53, 'ChangeResourceRecordSets', { region: 'us-east-1', input });
+};
+
+const emptyCluster = {
+  ReplicationGroupDescription: 'Managed by Terraform',
+  Engine: 'valkey',
+  CacheNodeType: 'cache.r7g.large',
+  NumCacheClusters: 2,
+  AutomaticFailoverEnabled: true,
+  TransitEncryptionEnabled: true,
+  CacheSubnetGroupName: 'caches',
 };
 
 /** The call that deletes each kind of cluster, and its member for the id. */
