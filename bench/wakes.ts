@@ -1,6 +1,7 @@
 import type { Incident } from '../test/explore/pager.ts';
 import { type Scenario, type Stage, simulateRun } from '../test/simulation.ts';
 import * as night from '../test/stage/nights.ts';
+import { printIncidentsPerCause } from './causes.ts';
 import { printTable } from './table.ts';
 
 const seeds = [1, 2, 3];
@@ -39,6 +40,7 @@ const scenarios: readonly OnCallScenario[] = [
 
 /** Counts the incidents that a pager opens in some typical on-call scenarios. */
 export const wakes = async (): Promise<void> => {
+  await printIncidentsPerCause();
   const rows = [];
   for (const each of scenarios)
     rows.push({

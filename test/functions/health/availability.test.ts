@@ -15,6 +15,11 @@ const stopped = { data: data('stopped') };
 test.each<[answer: object, what: string, signs: Partial<AvailabilitySignals>]>([
   [{ state: 'unknown' }, 'nothing is known', {}],
   [
+    { state: 'unknown', timeout: 'connect' },
+    'nothing is published, and connections time out',
+    { testWriteReason: 'no parameter', timeout: 'connect' },
+  ],
+  [
     { state: 'served' },
     'a write succeeds, and only replication is broken',
     { ...stopped, write: write('passedThere') },

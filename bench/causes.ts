@@ -1,0 +1,108 @@
+import { minuteMs } from '../functions/shared/time.ts';
+import type { Incident } from '../test/explore/pager.ts';
+import { type Scenario, type Stage, simulateRun } from '../test/simulation.ts';
+import { type Gdf, openGdf } from '../test/stage/actors/gdf.ts';
+import { failedThenGoodBackup, failedThenGoodMove } from '../test/stage/ended-causes.ts';
+import { acceptLoss, flush, replaceCluster } from '../test/stage/lost-keys.ts';
+import { backUpAll, collectIncidents, initDefaults } from '../test/stage/nights.ts';
+import { missingRule, rotationAndRepair } from '../test/stage/shared-causes.ts';
+import { moveToIdleStandby, plannedMove, quarterHourlyStalls, shardMaintenance } from '../test/stage/silent-causes.ts';
+import { eighthRelease, releasedHandlers } from '../test/upgrade/released.ts';
+import { median, printTable } from './table.ts';
+
+const seeds = [1, 2, 3];
+
+type Story = (stage: Stage, gdf: Gdf['run']) => Promise<void>;
+
+interface Cause extends Omit<Scenario, 'name' | 'play'> {
+  /** Plays the cause and its remedy. */
+  readonly story: Story;
+}
+
+type Code = Awaited<ReturnType<typeof releasedHandlers>>;
+
+const thenAccept =
+  (lose: Story): Story =>
+  async (stage, gdf) => {
+    await lose(stage, gdf);
+    await acceptLoss(stage, gdf);
+  };
+
+const rotationWithoutSubscriber: Story = (stage) => {
+  stage.people.unsubscribePager(stage.primary);
+  return rotationAndRepair(stage);
+};
+
+const stalledCache: Story = async ({ caches, primary, advance }) => {
+  caches.pause(primary);
+  await advance(8 * minuteMs);
+  caches.resume(primary);
+  await advance(4 * minuteMs);
+};
+
+const causes: readonly Cause[] = [
+  { about: "a backed-up cache's password is rotated", shape: 'isolated', story: rotationAndRepair },
+  { about: "a datastore's password is rotated", shape: 'secret', story: rotationAndRepair },
+  { about: "the same, and one Region's pager has no subscriber", shape: 'secret', story: rotationWithoutSubscriber },
+  { about: 'a missing rule, with three caches', shape: 'caches', story: missingRule('primary') },
+  { about: 'a backed-up cache is down', shape: 'isolated', story: stalledCache },
+  { about: 'a replaced cluster', shape: 'isolated', story: thenAccept(replaceCluster) },
+  { about: 'a flush', shape: 'isolated', story: thenAccept(flush) },
+  { about: 'a failed backup', shape: 'spares', story: failedThenGoodBackup },
+  { about: 'a move whose first attempt fails', shape: 'spares', story: failedThenGoodMove },
+  { about: 'a 150 s stall every 15 minutes', shape: 'spares', story: quarterHourlyStalls() },
+  { about: 'a move to a standby without tasks', ecsServices: true, story: moveToIdleStandby },
+  { about: 'a planned move', ecsServices: true, story: plannedMove },
+  { about: 'maintenance of three shards', shape: 'sharded-spares', story: shardMaintenance([0, 1, 2, 0, 0], 8) },
+];
+
+/** Counts the incidents for each cause, and compares them with those of 0.7.0's functions. */
+export const printIncidentsPerCause = async (): Promise<void> => {
+  const released = await releasedHandlers(eighthRelease);
+  const rows = [];
+  for (const cause of causes) {
+    const [before, now] = [await playSeeds(cause, released), await playSeeds(cause)];
+    rows.push({
+      cause: cause.about,
+      'incidents, 0.7.0': formatCounts(before),
+      incidents: formatCounts(now),
+      'left open, 0.7.0': formatCounts(before.map(listOpen)),
+      'left open': formatCounts(now.map(listOpen)),
+      'first after, 0.7.0': formatDelay(before),
+      'first after': formatDelay(now),
+    });
+  }
+  printTable('Incidents per cause', rows, [
+    `${seeds.length} simulated runs per cell, with the gdf init defaults and the economy profile. Times are medians.`,
+  ]);
+};
+
+/** Returns each run's incidents, with their times counted from the start of the story. */
+const playSeeds = async ({ story, ...settings }: Cause, code?: Code): Promise<readonly (readonly Incident[])[]> => {
+  const runs: Incident[][] = [];
+  const play = async (stage: Stage): Promise<void> => {
+    const gdf = openGdf(stage);
+    await backUpAll(stage, gdf.run);
+    await stage.advance(Math.floor(stage.random() * minuteMs));
+    const from = stage.now();
+    const incidents = await collectIncidents(stage, () => story(stage, gdf.run)).finally(gdf.close);
+    runs.push(incidents.map((incident) => ({ ...incident, at: incident.at - from })));
+  };
+  for (const seed of seeds) {
+    const scenario = { name: 'causes', ...initDefaults, profile: 'economy', ...settings, play } as const;
+    const { failure } = await simulateRun({ seed, scenario, patienceMs: 0, codeIn: () => code });
+    if (failure) throw new Error(`${settings.about}, seed ${seed}: ${failure.message}`);
+  }
+  return runs;
+};
+
+const listOpen = (incidents: readonly Incident[]): readonly Incident[] =>
+  incidents.filter(({ resolvedAt }) => !Number.isFinite(resolvedAt));
+
+const formatCounts = (runs: readonly (readonly Incident[])[]): string =>
+  [...new Set(runs.map(({ length }) => length))].toSorted().join(' or ');
+
+const formatDelay = (runs: readonly (readonly Incident[])[]): string => {
+  const delaysMs = runs.flatMap(([first]) => first?.at ?? []);
+  return delaysMs.length > 0 ? `${(median(delaysMs) / minuteMs).toFixed(1)} min` : '';
+};
