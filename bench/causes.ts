@@ -17,6 +17,8 @@ type Story = (stage: Stage, gdf: Gdf['run']) => Promise<void>;
 interface Cause extends Omit<Scenario, 'name' | 'play'> {
   /** Plays the cause and its remedy. */
   readonly story: Story;
+  /** The pager topic in this Region has no subscriber. */
+  readonly unsubscribed?: string;
 }
 
 type Code = Awaited<ReturnType<typeof releasedHandlers>>;
@@ -28,11 +30,6 @@ const thenAccept =
     await acceptLoss(stage, gdf);
   };
 
-const rotationWithoutSubscriber: Story = (stage) => {
-  stage.people.unsubscribePager(stage.primary);
-  return rotationAndRepair(stage);
-};
-
 const stalledCache: Story = async ({ caches, primary, advance }) => {
   caches.pause(primary);
   await advance(8 * minuteMs);
@@ -43,7 +40,12 @@ const stalledCache: Story = async ({ caches, primary, advance }) => {
 const causes: readonly Cause[] = [
   { about: "a backed-up cache's password is rotated", shape: 'isolated', story: rotationAndRepair },
   { about: "a datastore's password is rotated", shape: 'secret', story: rotationAndRepair },
-  { about: "the same, and one Region's pager has no subscriber", shape: 'secret', story: rotationWithoutSubscriber },
+  ...['us-east-1', 'us-west-2'].map((unsubscribed) => ({
+    about: `the same, without a subscriber in ${unsubscribed}`,
+    shape: 'secret' as const,
+    story: rotationAndRepair,
+    unsubscribed,
+  })),
   { about: 'a missing rule, with three caches', shape: 'caches', story: missingRule('primary') },
   { about: 'a backed-up cache is down', shape: 'isolated', story: stalledCache },
   { about: 'a replaced cluster', shape: 'isolated', story: thenAccept(replaceCluster) },
@@ -78,15 +80,20 @@ export const printIncidentsPerCause = async (): Promise<void> => {
 };
 
 /** Returns each run's incidents, with their times counted from the start of the story. */
-const playSeeds = async ({ story, ...settings }: Cause, code?: Code): Promise<readonly (readonly Incident[])[]> => {
+const playSeeds = async (
+  { story, unsubscribed, ...settings }: Cause,
+  code?: Code,
+): Promise<readonly (readonly Incident[])[]> => {
   const runs: Incident[][] = [];
   const play = async (stage: Stage): Promise<void> => {
     const gdf = openGdf(stage);
+    if (unsubscribed) stage.people.unsubscribePager(unsubscribed);
     await backUpAll(stage, gdf.run);
     await stage.advance(Math.floor(stage.random() * minuteMs));
     const from = stage.now();
     const incidents = await collectIncidents(stage, () => story(stage, gdf.run)).finally(gdf.close);
-    runs.push(incidents.map((incident) => ({ ...incident, at: incident.at - from })));
+    const received = incidents.filter(({ region }) => region !== unsubscribed);
+    runs.push(received.map((incident) => ({ ...incident, at: incident.at - from })));
   };
   for (const seed of seeds) {
     const scenario = { name: 'causes', ...initDefaults, profile: 'economy', ...settings, play } as const;

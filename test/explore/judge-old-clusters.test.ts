@@ -62,6 +62,9 @@ const tasksOn = (host: string): StoryOverrides =>
     services: [{ region: east, hosts: [host], published: onNew.host, newest: onNew.host, rollout: 'ended' }],
   });
 
+const emailed = { pages: [page(16, 'difference', { region: east, runbookSections: ['OldClusterInUse'] })] };
+const ofOtherCache = (to?: number) => ({ otherOldClusterAlerts: paged(16, to).oldClusterAlerts });
+
 const [noIncident, noStatus] = ['not by an incident', 'not by gdf status'];
 
 test.each<Row>([
@@ -69,6 +72,9 @@ test.each<Row>([
   ['it opens late', [written(5, 40), paged(21)], [noIncident]],
   ['it opens in the other Region', [written(5, 40), paged(16, undefined, west)], [noIncident]],
   ['only another incident is open', [written(5, 40), { alerts: incident(6, 60, { region: east }) }], [noIncident]],
+  ["its page shares another cache's incident", [written(5, 40), emailed, ofOtherCache()], []],
+  ['that incident is resolved', [written(5, 40), emailed, ofOtherCache(18)], [noIncident]],
+  ['only that cache is paged', [written(5, 40), ofOtherCache()], [noIncident]],
   ['they stop before it is due', [written(5, 19)], []],
   ['it opens in time after the Region returns', [written(30, 60), failing('region-down', 30), paged(45)], []],
   ['it opens late after that', [written(30, 60), failing('region-down', 30), paged(46)], [noIncident]],

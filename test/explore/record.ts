@@ -88,6 +88,7 @@ export const record = (
       strayWrites: [],
       serviceAlerts: [],
       oldClusterAlerts: [],
+      otherOldClusterAlerts: [],
     },
     deployment: stage.config.name,
     hasSpares: stage.caches.clusters.length > regions.length,
@@ -438,6 +439,7 @@ const recordAlert = (stage: Stage, story: Story, alert: SeenAlert): void => {
       .filter(({ kind, name, at }) => kind === 'notice' && name === pagerTopic && at < alert.at)
       .map(parseAlert);
   if (listedIn(alert) && isOpenIn(earlier()) ? isOpenIn(alerts) : isAbout(stage, alert)) alerts.push(alert);
+  else if (isAboutOldCluster(alert)) story.otherOldClusterAlerts?.push(alert);
 };
 
 /** A page about a loss may come this long after clients have left the cluster. */

@@ -255,6 +255,8 @@ export interface Story {
   readonly serviceAlerts?: Alert[];
   /** Those about writes to an old cluster. They are not in `alerts`, where they would pass for the page of an outage. */
   readonly oldClusterAlerts: SeenAlert[];
+  /** The same for the other caches, whose incidents this one may share. */
+  readonly otherOldClusterAlerts?: SeenAlert[];
   readonly commands: Command[];
   readonly tried: DryRunAttempt[];
   /** When a cluster last restarted empty, by its id. */

@@ -71,10 +71,10 @@ export const asksToPromote = ofPage(
   'a request to promote',
   ({ kind, runbookSections }) => kind === 'question' && runbookSections[0] === 'A request for approval',
 );
-/** Data loss opens an incident only if a node came back empty, unless the page reports the cause as unknown. */
+/** A loss that is not a flush is a restart, unless the page reports the cause as unknown. */
 export const statesRestart = ofPage(
   'a node that came back empty',
-  ({ kind, opensIncident }) => kind === 'emptied' && opensIncident,
+  ({ kind, occasion }) => kind === 'emptied' && occasion !== 'flush',
 );
 export const reportsSuspectBackup = ofPage(
   'a backup in doubt',

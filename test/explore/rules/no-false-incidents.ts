@@ -1,3 +1,4 @@
+import { isA } from '../events.ts';
 import { getIncidentTopic, incidentsOf, isDeadMansSwitch } from '../pager.ts';
 import { lacks } from '../services.ts';
 import {
@@ -33,6 +34,7 @@ export const noFalseIncidents = (story: Story): readonly Finding[] =>
       return [];
     // A backup reveals earlier data loss only when it is created.
     if (/doubtful/.test(key) && !isIntact(story, at)) return [];
+    if (key.endsWith('EMPTIED/flush') && story.events.some((event) => isA(event, 'flush') && event.at <= at)) return [];
     // No restore would work.
     if (story.serverless?.canLoad === false && /BACKUP|backup-age|Restore/.test(key)) return [];
     return {

@@ -1,5 +1,6 @@
 import { isA } from '../events.ts';
 import { incidentsOf, isIncidentOf } from '../pager.ts';
+import { isOldClusterPage } from '../readings/pages.ts';
 import { showsStillWriting } from '../readings/words.ts';
 import { lacks } from '../services.ts';
 import {
@@ -84,10 +85,17 @@ const findMissingIncident = (story: Story, period: Period): readonly Finding[] =
   const isOpen = incidentsOf({ alerts: story.oldClusterAlerts }).some(
     (each) => isIncidentOf(each, period) && each.at <= at && each.resolvedAt > at,
   );
-  if (isOpen || period.to < at) return [];
+  if (isOpen || sharesIncident(story, { ...period, at }) || period.to < at) return [];
   const text = `${describe(story, period)}, and none is open at ${formatStoryTime(story, at)}`;
   return [{ kind: 'not by an incident', at, text }];
 };
+
+/** This cache's own page was sent, and another cache's incident for the same writes is open in the same Region. */
+const sharesIncident = (story: Story, { region, at }: { region: string; at: number }): boolean =>
+  story.pages.some((each) => each.at <= at && each.region === region && isOldClusterPage(each)) &&
+  incidentsOf({ alerts: story.otherOldClusterAlerts ?? [] }).some(
+    (each) => each.region === region && each.at <= at && each.resolvedAt > at,
+  );
 
 const describe = (story: Story, { id, from }: Period): string =>
   `${id} receives writes from ${formatStoryTime(story, from)} on`;
