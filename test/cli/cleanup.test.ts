@@ -367,5 +367,7 @@ test("the clusters of a datastore's copy are never selected", () => {
   const replicationGroups = { [home]: String(config.datastores.sessions?.replicationGroups[home]), [away]: 'copy' };
   const withCopy = withCache({ ...catalog, replicationGroups });
   expect(selectClusters(withCopy, [])).toEqual([]);
-  expect(() => selectClusters(withCopy, ['copy'])).toThrow(/a backup of the datastore sessions/);
+  expect(() => selectClusters(withCopy, ['copy'], ' --deployment staging')).toThrow(
+    /a backup of the datastore sessions.*ready catalog --deployment staging/,
+  );
 });

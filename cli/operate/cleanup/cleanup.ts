@@ -82,7 +82,9 @@ export const cleanUp = async (
 
 const planCleanup = async (session: Session, names: readonly string[]): Promise<readonly CleanupRow[]> => {
   const runs = createRestoreLister(session);
-  const reads = selectClusters(session.config, names).map((selection) => readEvidence(session, selection, runs));
+  const reads = selectClusters(session.config, names, session.flags).map((selection) =>
+    readEvidence(session, selection, runs),
+  );
   const evidence = (await Promise.all(reads)).flat();
   assertValidCredentials(
     session,

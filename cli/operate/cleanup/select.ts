@@ -13,7 +13,7 @@ import type { Evidence, Selection } from './read-clusters.ts';
 /** Interprets the arguments of `gdf cleanup`. Every function in this file is pure. */
 
 /** Selects the cluster IDs to read. Throws `UsageError` for a name that is not a cache or one of its cluster IDs. */
-export const selectClusters = (config: Config, names: readonly string[]): readonly Selection[] => {
+export const selectClusters = (config: Config, names: readonly string[], flags = ''): readonly Selection[] => {
   const caches = Object.entries(config.backups ?? {}).map(([name, cache]) => ({
     name,
     cache,
@@ -35,7 +35,7 @@ export const selectClusters = (config: Config, names: readonly string[]): readon
     // No parameter shows who uses the clusters of a datastore's copy, and the first of them is the datastore's own.
     if (datastore !== undefined && names.length > 0 && clusters.length > 0)
       throw new UsageError(
-        `${name} is a backup of the datastore ${datastore}, so gdf does not delete its clusters: ${gdf} ready ${name} prints the command`,
+        `${name} is a backup of the datastore ${datastore}, so gdf does not delete its clusters: ${gdf} ready ${name}${flags} prints the command`,
       );
     return datastore === undefined && clusters.length > 0 ? { ...selection, clusters } : [];
   });
