@@ -131,9 +131,14 @@ export const evaluateRestoredShards = (
   return { ...result, detail, measured: { rtoSeconds, rpoSeconds, isDataProven } };
 };
 
-/** Whether a real restore has proven its cache, by finding as many keys as a test must find. Pure. */
-export const hasRestoreProvenCache = ({ restore: { canProveCache, manifest }, cluster }: RestoreState): boolean =>
-  canProveCache === true && manifest !== undefined && isFullyLoaded(cluster?.keys ?? 0, manifest);
+/**
+ * Whether a real restore has proven its cache, by finding as many keys as a test must find. A single key may be the
+ * health checks' own, as in the backup of an empty cache. Pure.
+ */
+export const hasRestoreProvenCache = ({ restore: { canProveCache, manifest }, cluster }: RestoreState): boolean => {
+  const keys = cluster?.keys ?? 0;
+  return canProveCache === true && manifest !== undefined && keys > 1 && isFullyLoaded(keys, manifest);
+};
 
 /**
  * Whether a cluster has enough keys to prove that every file was loaded, meaning that the shortfall is less than half

@@ -127,7 +127,7 @@ test.each([
   [500, 1, {}, false],
   [834, 3, {}, true],
   [667, 3, {}, false],
-  [1, 1, { keys: 1 }, true],
+  [2, 1, { keys: 2 }, true],
   [1, 1, { keys: 0 }, false],
   [0, 1, { keys: 0 }, false],
   [900, 1, { keys: undefined }, false],
@@ -141,6 +141,11 @@ test.each([
   expect(measured?.isDataProven).toBe(isDataProven);
   const restore = aRestoration({ canProveCache: true, manifest: run.manifest });
   expect(hasRestoreProvenCache({ restore, cluster: { isOver: true, detail: '', keys } })).toBe(isDataProven);
+});
+
+test('a restore of a single key proves nothing, because the health checks write one', () => {
+  const restore = aRestoration({ canProveCache: true, manifest: { ...ofServerless, keys: 1 } });
+  expect(hasRestoreProvenCache({ restore, cluster: { isOver: true, detail: '', keys: 1 } })).toBe(false);
 });
 
 test('a restore proves nothing without a backup, without a key count, or if its plan rules that out', () => {
