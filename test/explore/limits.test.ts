@@ -126,6 +126,15 @@ const examples: Readonly<Record<string, Example>> = {
     told: { events: [forbidden, expiring].flatMap(({ events = [] }) => events) },
     nearMisses: [forbidden, expiring],
   },
+  "a rollout that the old cluster's Region cannot see": {
+    kind: 'cache, stray writes are reported: not by an incident',
+    told: {
+      peeredServiceRegions: [west],
+      strayWrites: [{ at: 19 * minute, by: east, cluster: 'old' }],
+      moves: [{ at: 5 * minute }] as never,
+    },
+    nearMisses: [{ peeredServiceRegions: [east] }, { moves: [{ at: -60 * minute }] as never }],
+  },
   'the time that a parameter gets to follow': {
     kind: 'woken: resolved too early, for clients of one parameter',
     told: { pages: [page(17, 'failedOver'), difference(21, 'NotFollowing')] },

@@ -270,6 +270,17 @@ export const limits: readonly Limit[] = [
       faultsBetween(story, at, at).some((fault) => isA(fault, 'scaledToZero') && fault.at > at - 2 * MINUTE_MS),
   },
   {
+    name: "a rollout that the old cluster's Region cannot see",
+    place: 'docs/safety.md#a-cluster-that-a-restore-replaced',
+    words: 'It waits 75 minutes if listed services in the other Region can reach the old cluster',
+    kinds: /^cache, stray writes are reported: not by an incident/,
+    applies: ({ strayWrites, peeredServiceRegions = [], moves }, at) => {
+      const oldRegion = strayWrites.findLast((write) => write.at <= at)?.by;
+      const movedAt = moves.findLast((move) => move.at <= at)?.at ?? -Infinity;
+      return peeredServiceRegions.some((region) => region !== oldRegion) && at < movedAt + 75 * MINUTE_MS;
+    },
+  },
+  {
     name: 'the time that a parameter gets to follow',
     place: 'docs/safety.md#failovers',
     words: 'A parameter that is not updated after a failover is paged only after a few minutes',

@@ -93,6 +93,9 @@ export const record = (
     deployment: stage.config.name,
     hasSpares: stage.caches.clusters.length > regions.length,
     mayHaveFixedHost: !policy && !hasDns(stage) && !subjectIn(stage, name)?.ecsServices,
+    peeredServiceRegions: Object.keys(subjectIn(stage, name)?.ecsServices ?? {}).filter(
+      (region) => subjectIn(stage, name)?.network[region]?.reachesOthers,
+    ),
     serverless: isServerless(stage) ? deriveAbilities(answers) : undefined,
     confinedTo: original === undefined ? findIsolatedHome(stage) : undefined,
     ...{ isCopy: original !== undefined, members, restored: [], tasks: [], attempts: [], deletions: [] },

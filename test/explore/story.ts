@@ -223,6 +223,8 @@ export interface Story {
   readonly hasSpares?: boolean;
   /** The cache has neither a DNS record nor a listed ECS service. */
   readonly mayHaveFixedHost?: boolean;
+  /** The Regions with listed ECS services and a declared path to the other Regions. */
+  readonly peeredServiceRegions?: readonly string[];
   /** Only for a serverless cache. */
   readonly serverless?: Serverless | undefined;
   /** The Region of a cache's application, if it has no network path to the other Region. */
