@@ -44,7 +44,7 @@ export const lineage: readonly Scenario[] = [
       await start(stage, away, 'restore', { existing: true, accept: true });
       await untilBackup(stage, 'complete');
     },
-    expect: { promotions: 0, pages: ['found that the cache had lost keys', 'CLIENTS MOVED'] },
+    expect: { promotions: 0, pages: ['found that the cache had lost ', 'CLIENTS MOVED'] },
   },
   {
     name: 'restore-into-an-isolated-network',

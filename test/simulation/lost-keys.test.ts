@@ -73,7 +73,9 @@ test.each(['isolated', 'serverless'] as const)(
       await acceptLoss(stage, gdf);
       await refillAndFlush();
     });
-    expect(incidents).toEqual(matching(/EMPTIED\/flush resolved.*flushedOnPurpose/s, /EMPTIED\/flush open/));
+    expect(incidents).toEqual(
+      matching(/EMPTIED\/flush resolved.*nearly all.*flushedOnPurpose/s, /EMPTIED\/flush open/),
+    );
   },
 );
 

@@ -164,7 +164,7 @@ const getVerdictAfterOutage = (outageState: ObservedCacheOutage): Pick<Page, 'cl
     action:
       getDnsAction(dns) ??
       (isBlocked
-        ? advice`When convenient, run ${gdfCommand('ready', name)}: ${restoreTarget} is not ready for the next restore.`
+        ? advice`${restoreTarget} is not ready for the next restore. When convenient, run: ${gdfCommand('ready', name)}`
         : undefined),
   };
 };

@@ -195,6 +195,8 @@ export const buildDataLossPage = (
       ? [`${shards.length} of ${totalShards} shards`, `shard ${shards.join(', ')}`]
       : ['the cache', 'the cache'];
   const lossText = `The check at ${formatTime(at)} found that all keys were gone from ${location}.`;
+  // A datastore's checks do not count its keys.
+  const lostKeys = facts.isFullFlush && backups?.name === datastore ? 'all or nearly all of its keys' : 'keys';
   const lossKind = isCauseUnknown ? 'lost keys' : isFlush ? 'lost keys without a restart' : 'restarted with no data';
   const rollback = backups && buildRollbackAdvice(backups, isFlush);
   return {
@@ -210,7 +212,7 @@ export const buildDataLossPage = (
         : 'Repopulate the cache, unless it was emptied intentionally.',
     facts: [
       isFlush || isCauseUnknown
-        ? withCause(`The check at ${formatTime(at)} found that ${location} had lost keys.`, isCauseUnknown)
+        ? withCause(`The check at ${formatTime(at)} found that ${location} had lost ${lostKeys}.`, isCauseUnknown)
         : shards.length < totalShards
           ? lossText
           : withStatement('AllLost', lossText),

@@ -56,6 +56,19 @@ test.each<[string, Partial<Parameters<typeof adviseRollback>[0]>, RegExp]>([
   expect(messageOf(page).body).toMatch(expected);
 });
 
+test.each([
+  [true, 'catalog', /had lost all or nearly all of its keys/, { key: expect.stringMatching(/EMPTIED\/flush$/) }],
+  [true, 'sessions', /had lost keys/, { closedBy: 'keys' }],
+  [false, 'catalog', /had lost keys/, undefined],
+])('a flush opens an incident if it is full: %s, for %s', (isFullFlush, datastore, text, incident) => {
+  const availability = { state: 'served', detail: 'a test write succeeded' } as const;
+  const loss = { datastore, region: home, availability, at: 0, shards: ['0'], shardCount: 1, isFlush: true };
+  const { body, pager } = messageOf(
+    buildDataLossPage({ ...loss, isFullFlush, backups: { ...entry, backupRegion: home } }),
+  );
+  expect([body, pager.toOpen]).toEqual([expect.stringMatching(text), incident && expect.objectContaining(incident)]);
+});
+
 const returned = buildClusterReturnedPage({
   ...entry,
   previousCluster: counted(home, 620),
