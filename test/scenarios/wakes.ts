@@ -80,11 +80,11 @@ const nights: readonly Scenario[] = [
     }),
   },
   {
-    name: 'late-secret-wakes-once-a-region',
+    name: 'late-secret-wakes-once',
     about:
-      "The checks cannot read the cache, and each Region already has an incident for that. The dead man's switch does not fire.",
+      "The checks cannot read the cache, and the Regions share one incident for that. The dead man's switch does not fire.",
     shape: 'secret',
-    play: waking(/^HELD,HELD$/, lateSecret),
+    play: waking(/^HELD$/, lateSecret),
     expect: { promotions: 0 },
   },
   {
