@@ -156,7 +156,7 @@ test.each(['spares', 'lone-node'] as const)(
 test.each(['cache', 'cache-both-ways'] as const)(
   '%s: without a spare, the page for a flush shows how to roll back',
   (shape) =>
-    play(shape, [], async (stage, gdf) => {
+    play(shape, [/EMPTIED\/flush open/], async (stage, gdf) => {
       stage.caches.flush(home);
       await stage.advance(2 * minuteMs);
       const { text } = await gdf(findRestoreCommand(pages(stage, /^DATA LOST/)[0]));
