@@ -173,7 +173,10 @@ export const buildReconcileFailingPage = (facts: ReconcileFailure): Page => {
     facts: [
       `Reconcile has been failing since ${formatTime(failure.since)}. Until it recovers, ${region} cannot promote its cluster or update its endpoint.`,
       withFullStop(`${failure.reason}: ${failure.detail}`),
-      ...(evidence.roles.here === 'PRIMARY' ? [] : formatExpectedLoss({ ...evidence, confirmations: [] })),
+      // A cluster that has left the Global Datastore has its own heartbeat, which proves nothing about replication.
+      ...(evidence.roles.here === 'PRIMARY' || evidence.isLeaving
+        ? []
+        : formatExpectedLoss({ ...evidence, confirmations: [] })),
     ],
     // The witness and the client alarms were not queried, and the state that `Probe` stores cannot be read.
     details: formatEvidence({ ...evidence, confirmations: [] }),

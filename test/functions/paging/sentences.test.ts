@@ -447,3 +447,9 @@ test('the resolution of a false epoch still advises restarting its clients', () 
   const { action } = composed(settled(['PrimaryNotAnnounced (false epoch)']));
   expect(action).toContain('restart the clients that follow the key');
 });
+
+test('while Reconcile fails, a cluster that has left its Global Datastore reports no expected loss', () => {
+  const reportsLoss = (evidence: Partial<Evidence>) =>
+    JSON.stringify(failing(evidence).facts).includes('Expected loss');
+  expect([reportsLoss({}), reportsLoss({ isLeaving: true })]).toEqual([true, false]);
+});
