@@ -39,7 +39,7 @@ const findCause = ({ inUse, availability, used, run }: OutageFacts): string | un
 };
 
 export const continuationNotice =
-  'An empty cache will not open another incident. This one stays open until you have recovered the keys or accepted the loss.';
+  'An empty cache will not open another incident. This one stays open until you accept the loss or the loaded keys, or roll back.';
 
 /**
  * Returns the dedup key for a page that expects the loss. Undefined if the outage has an incident whose page did not,
