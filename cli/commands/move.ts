@@ -30,6 +30,6 @@ export const move = command('move', {
   .addOption(createDryRunOption())
   .addOption(createYesOption())
   .action(async (names, options) => {
-    const { moveTogether } = await import('../operate/move-together/move-together.ts');
+    const { moveTogether } = await import('../operate/move/move-together.ts');
     process.exitCode = await moveTogether({ ...options, names });
   });

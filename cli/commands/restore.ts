@@ -79,7 +79,7 @@ export const restore = command('restore', {
       return;
     }
     const run = options.fresh
-      ? (await import('../operate/move/move-cache.ts')).moveCache
+      ? (await import('../operate/restore-fresh/move-cache.ts')).moveCache
       : (await import('../operate/restore/restore-cache.ts')).restoreCache;
     process.exitCode = await run(options, names[0]);
   });

@@ -4,9 +4,9 @@ import type { ActiveAlert } from '../contract/journal.ts';
 import { type ListedService, listConfiguredCaches, listServicesInRegion } from '../contract/protected-caches.ts';
 import type { Region } from '../contract/region.ts';
 import type { RestartRecord } from '../contract/restarts.ts';
-import { hasDeclaredPath } from '../paging/lead/reachability.ts';
-import type { Locations } from '../paging/lead/service-placement.ts';
 import { getRecordedLocations } from '../paging/lead/split-warning.ts';
+import { hasDeclaredPath } from '../placement/network-path.ts';
+import type { Locations } from '../placement/split-services.ts';
 import { listPagedAlerts } from '../problems/active-alerts.ts';
 import { getTimestampAgeMs, hourMs } from '../shared/time.ts';
 

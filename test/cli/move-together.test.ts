@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { classifyServices } from '../../cli/operate/move-together/clients.ts';
-import type { MoveRow } from '../../cli/operate/move-together/move-row.ts';
-import { compareWithConfirmed } from '../../cli/operate/move-together/prepare.ts';
-import { selectCaches } from '../../cli/operate/move-together/request.ts';
-import { isStillWritten, showsWriterDuringMove } from '../../cli/operate/move-together/writers.ts';
+import { classifyServices } from '../../cli/operate/move/clients.ts';
+import type { MoveRow } from '../../cli/operate/move/move-row.ts';
+import { compareWithConfirmed } from '../../cli/operate/move/prepare.ts';
+import { selectCaches } from '../../cli/operate/move/request.ts';
+import { isStillWritten, showsWriterDuringMove } from '../../cli/operate/move/writers.ts';
 import type { Config } from '../../functions/contract/config.ts';
 
 const [east, west, europe] = ['us-east-1', 'us-west-2', 'eu-west-1'];

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { getLagWarning } from '../../cli/operate/move/fresh-backup.ts';
+import { getLagWarning } from '../../cli/operate/restore-fresh/fresh-backup.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import type { Stage } from '../stage/stage.ts';
 import { away, home, saying, told } from './with-gdf.ts';

@@ -2,13 +2,13 @@ import { restores } from '../../../functions/aws/restores.ts';
 import type { Advice } from '../../../functions/contract/advice.ts';
 import { listServicesInRegion } from '../../../functions/contract/protected-caches.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import { placeServices } from '../../../functions/paging/lead/service-placement.ts';
 import {
   canMoveTo,
   getRecordedLocations,
   getSplitWarning,
   type ProposedCutover,
 } from '../../../functions/paging/lead/split-warning.ts';
+import { placeServices } from '../../../functions/placement/split-services.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { readRestartRecord } from '../../aws/restart-record.ts';
 import type { Session } from '../../aws/session.ts';

@@ -9,7 +9,7 @@ import { buildCleanupCommand, formatQualifiedId } from '../../inspect/cache/clea
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
 import { formatForTerminal, formatRunbookReference, type PrintOptions } from '../../output/format-advice.ts';
 import { formatCompactTime, indented, type Line, table, warning } from '../../output/text.ts';
-import { replacesOriginal } from '../move/original-id.ts';
+import { replacesOriginal } from '../restore-fresh/original-id.ts';
 import type { Candidate } from './decide.ts';
 import { mayHaveLostKeys } from './read-clusters.ts';
 import {

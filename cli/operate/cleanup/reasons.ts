@@ -8,8 +8,8 @@ import {
 import type { Advice } from '../../../functions/contract/advice.ts';
 import { mayHaveFixedHost } from '../../../functions/contract/fixed-host.ts';
 import { adviseHostChange } from '../../../functions/paging/lead/after-move.ts';
-import { hasDeclaredPath } from '../../../functions/paging/lead/reachability.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { hasDeclaredPath } from '../../../functions/placement/network-path.ts';
 import { formatServiceState } from '../../../functions/restart/service-state.ts';
 import { isDenial, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { describeBlockingPolicy, parseDeniedAction } from '../../../functions/shared/denial.ts';

@@ -5,8 +5,8 @@ import type { RestoreReport } from '../../../functions/contract/restore.ts';
 import { toGdfArguments } from '../../../functions/paging/pages/gdf-command.ts';
 import type { RunOptions } from '../../runs/dry-run-then-run.ts';
 import type { Request } from '../../runs/run-workflow.ts';
-import type { SuggestedCommand } from '../move/move.ts';
-import type { MoveContext } from '../move/steps.ts';
+import type { SuggestedCommand } from '../restore-fresh/move.ts';
+import type { MoveContext } from '../restore-fresh/steps.ts';
 
 /** A single `gdf restore` command that acts on several caches. */
 export interface Batch extends RunOptions {

@@ -16,11 +16,11 @@ import {
   type MoveResult,
   type Reporter,
   type SuggestedCommand,
-} from '../move/move.ts';
-import { resolveRequestedRegion, resolveSourceAndTarget } from '../move/move-cache.ts';
-import { withConnectivityWarning } from '../move/move-lines.ts';
-import { findMoveBlocker, findUnreadableRegion } from '../move/preconditions.ts';
-import { dryRunMove, executeMove, type MoveContext } from '../move/steps.ts';
+} from '../restore-fresh/move.ts';
+import { resolveRequestedRegion, resolveSourceAndTarget } from '../restore-fresh/move-cache.ts';
+import { withConnectivityWarning } from '../restore-fresh/move-lines.ts';
+import { findMoveBlocker, findUnreadableRegion } from '../restore-fresh/preconditions.ts';
+import { dryRunMove, executeMove, type MoveContext } from '../restore-fresh/steps.ts';
 import { type Batch, type BatchProgress, type BatchRow, buildSkippedRow, pollMs } from './batch.ts';
 
 /** Plans a `--fresh` move of one cache with a dry run. Does not change anything. Throws `UsageError`. */

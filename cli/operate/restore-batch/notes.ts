@@ -8,7 +8,7 @@ import type { Session } from '../../aws/session.ts';
 import { formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
 import { formatNotes } from '../../output/notes.ts';
 import type { Line } from '../../output/text.ts';
-import type { SuggestedCommand } from '../move/move.ts';
+import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import { type Batch, type BatchRow, buildRestoreCommand, getRowNames } from './batch.ts';
 
 /**

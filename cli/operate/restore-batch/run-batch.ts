@@ -8,7 +8,7 @@ import { terminal } from '../../output/terminal.ts';
 import { indented, type Line } from '../../output/text.ts';
 import { OutcomeUnknown, UsageError } from '../../output/usage-error.ts';
 import { createProgressPrinter } from '../../runs/step-lines.ts';
-import type { SuggestedCommand } from '../move/move.ts';
+import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import {
   type Batch,
   type BatchProgress,

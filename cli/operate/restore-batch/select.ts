@@ -27,8 +27,8 @@ import { recommendCacheAction } from '../../inspect/cache/cache-recommendation.t
 import { type CacheState, findActiveParameter } from '../../inspect/cache/read-cache.ts';
 import { isRegionUnreachable } from '../../inspect/datastore/read-region.ts';
 import { formatCompactTime } from '../../output/text.ts';
-import type { SuggestedCommand } from '../move/move.ts';
-import { findUnreadableRegion } from '../move/preconditions.ts';
+import type { SuggestedCommand } from '../restore-fresh/move.ts';
+import { findUnreadableRegion } from '../restore-fresh/preconditions.ts';
 import { type Batch, type BatchRow, buildSkippedRow, getBatchMode, rebuildBatchCommand } from './batch.ts';
 
 /** Selects the caches that a batch acts on. Every function in this file is pure. */

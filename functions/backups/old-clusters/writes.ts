@@ -2,7 +2,7 @@ import type { WriteHistory } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { formatServiceName } from '../../contract/ecs-services.ts';
-import { hasDeclaredPath } from '../../paging/lead/reachability.ts';
+import { hasDeclaredPath } from '../../placement/network-path.ts';
 import { maxRolloutMs } from '../../restart/rollout.ts';
 import type { RegionServices } from '../../restart/service-state.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';

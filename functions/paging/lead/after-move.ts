@@ -8,9 +8,9 @@ import {
 } from '../../contract/ecs-services.ts';
 import { mayHaveFixedHost } from '../../contract/fixed-host.ts';
 import type { PageMove } from '../../contract/page.ts';
+import { hasDeclaredPath } from '../../placement/network-path.ts';
 import { gdfCommand } from '../pages/gdf-command.ts';
 import type { Cache } from './groups.ts';
-import { hasDeclaredPath } from './reachability.ts';
 
 /** Follow-up tasks that remain even after a successful cutover. Pure. */
 

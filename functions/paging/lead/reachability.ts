@@ -6,6 +6,7 @@ import { listRegionsWithServices, type WithServices } from '../../contract/ecs-s
 import { describeConnectionSteps, entersIsolatedNetwork } from '../../contract/isolation.ts';
 import type { PageMove } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
+import { hasDeclaredPath } from '../../placement/network-path.ts';
 
 /** Determines whether applications can reach a cluster's Region. Pure. */
 
@@ -22,15 +23,6 @@ export interface ReachabilityQuery extends PageMove {
   /** The other Regions that the page offers as targets. */
   readonly alternatives?: readonly Region[];
 }
-
-/**
- * `reachesOthers` describes the network of the orchestrator's functions. Messages therefore say that no path is
- * declared, never that none exists.
- */
-export const hasDeclaredPath = (
-  { network }: Pick<ReachabilityConfig, 'network'>,
-  { from, to }: Record<'from' | 'to', Region>,
-): boolean => from === to || network[from]?.reachesOthers === true;
 
 /** Lists the Regions in which every service has the given property. */
 export const listRegionsWhereAll = (

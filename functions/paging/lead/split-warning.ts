@@ -6,10 +6,10 @@ import type { Page } from '../../contract/page.ts';
 import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestartRecord } from '../../contract/restarts.ts';
+import { type Locations, placeServices, type ServicePlacement } from '../../placement/split-services.ts';
 import { gdfMoveCommand } from '../pages/gdf-command.ts';
 import type { Cache } from './groups.ts';
 import { listMovingCaches } from './restart-blockers.ts';
-import { type Locations, placeServices, type ServicePlacement } from './service-placement.ts';
 
 /** The warning before a cutover that would leave a service's caches in different Regions. Pure. */
 

@@ -2,7 +2,7 @@ import type { ActiveAlert } from '../../contract/journal.ts';
 import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { RestartRecord } from '../../contract/restarts.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';
-import { hasDeclaredPath } from '../../paging/lead/reachability.ts';
+import { hasDeclaredPath } from '../../placement/network-path.ts';
 import { listPagedAlerts } from '../../problems/active-alerts.ts';
 import { toProblemName } from '../../problems/problem.ts';
 import { readPublished } from '../../state/io/read-published.ts';

@@ -1,8 +1,8 @@
 import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestartRecord } from '../../contract/restarts.ts';
-import type { Locations } from '../../paging/lead/service-placement.ts';
 import { getRecordedLocations } from '../../paging/lead/split-warning.ts';
+import type { Locations } from '../../placement/split-services.ts';
 import { readPublished } from '../../state/io/read-published.ts';
 import { getHighestEpochParameter } from '../../state/published-parameter.ts';
 import type { RestartPass, RestartPorts } from './pass.ts';

@@ -1,12 +1,12 @@
 import { gdf, getStatements } from '../../../functions/contract/advice.ts';
 import type { Config } from '../../../functions/contract/config.ts';
-import { type Locations, placeServices } from '../../../functions/paging/lead/service-placement.ts';
+import { type Locations, placeServices } from '../../../functions/placement/split-services.ts';
 import { formatDateTime } from '../../../functions/shared/time.ts';
 import { pluralise } from '../../../report/format.ts';
 import { abbreviateNames, danger, formatLocations, type Line, table, warning } from '../../output/text.ts';
-import type { SuggestedCommand } from '../move/move.ts';
 import { getRowNames } from '../restore-batch/batch.ts';
 import { formatSuggestions } from '../restore-batch/notes.ts';
+import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import { type Clients, listPendingClients, type MoveService, suggestScalingDown, suggestScalingUp } from './clients.ts';
 import type { GroupMove, MoveRow } from './move-row.ts';
 import { type MoveRequest, rebuildMoveCommand } from './request.ts';

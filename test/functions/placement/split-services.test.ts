@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { placeServices } from '../../../functions/paging/lead/service-placement.ts';
+import { placeServices } from '../../../functions/placement/split-services.ts';
 import { east, west } from '../../support/sessions.ts';
-import { at, listing, sharingConfig } from './shared-service.ts';
+import { at, listing, sharingConfig } from '../paging/shared-service.ts';
 
 const home = { sessions: east, catalog: east };
 

@@ -6,9 +6,9 @@ import type { Session } from '../../aws/session.ts';
 import type { NoteSubject } from '../../output/notes.ts';
 import type { FreshBackup } from '../backup/wait-for-copy.ts';
 import type { Plan } from '../evacuate/plan-move.ts';
-import type { MoveResult, SuggestedCommand } from '../move/move.ts';
-import type { MoveContext } from '../move/steps.ts';
 import type { BatchRow } from '../restore-batch/batch.ts';
+import type { MoveResult, SuggestedCommand } from '../restore-fresh/move.ts';
+import type { MoveContext } from '../restore-fresh/steps.ts';
 import type { MoveRequest } from './request.ts';
 
 /** One `gdf move` command. */

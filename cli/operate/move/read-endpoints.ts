@@ -1,7 +1,7 @@
 import { parameters } from '../../../functions/aws/parameters.ts';
 import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import type { Locations } from '../../../functions/paging/lead/service-placement.ts';
+import type { Locations } from '../../../functions/placement/split-services.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { readRegionParameter } from '../../../functions/state/io/read-published.ts';
 import type { PublishedResult } from '../../../functions/state/observation.ts';

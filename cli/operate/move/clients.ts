@@ -3,8 +3,9 @@ import { formatServiceName } from '../../../functions/contract/ecs-services.ts';
 import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { usesCurrentEndpoint } from '../../../functions/paging/lead/groups.ts';
-import { hasDeclaredPath, type ReachabilityConfig } from '../../../functions/paging/lead/reachability.ts';
+import type { ReachabilityConfig } from '../../../functions/paging/lead/reachability.ts';
 import { describeRestartBlockers } from '../../../functions/paging/lead/restart-blockers.ts';
+import { hasDeclaredPath } from '../../../functions/placement/network-path.ts';
 import { stallMs } from '../../../functions/restart/rollout.ts';
 import {
   formatServiceState,
@@ -19,7 +20,7 @@ import { evaluateServiceStates, readServices } from '../../inspect/services/read
 import { groupItems } from '../../output/group-items.ts';
 import { terminal } from '../../output/terminal.ts';
 import { indented } from '../../output/text.ts';
-import type { SuggestedCommand } from '../move/move.ts';
+import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import type { GroupMove } from './move-row.ts';
 import { readEndpoints } from './read-endpoints.ts';
 

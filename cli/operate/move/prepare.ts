@@ -5,11 +5,11 @@ import { mapThrottled, pause } from '../../aws/concurrency.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { followRun } from '../../runs/follow-run.ts';
 import type { FreshBackup } from '../backup/wait-for-copy.ts';
-import { type MoveResult, type Reporter, toBlockedMove } from '../move/move.ts';
-import { findConflictingChange } from '../move/preconditions.ts';
-import { createCluster, type MoveContext, restoreBackup } from '../move/steps.ts';
 import { getRowNames, pollMs } from '../restore-batch/batch.ts';
 import { silentReporter } from '../restore-batch/move-row.ts';
+import { type MoveResult, type Reporter, toBlockedMove } from '../restore-fresh/move.ts';
+import { findConflictingChange } from '../restore-fresh/preconditions.ts';
+import { createCluster, type MoveContext, restoreBackup } from '../restore-fresh/steps.ts';
 import {
   formatCause,
   type GroupMove,

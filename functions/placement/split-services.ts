@@ -1,8 +1,8 @@
-import type { Config } from '../../contract/config.ts';
-import { formatServiceName } from '../../contract/ecs-services.ts';
-import { listConfiguredCaches, listServicesInRegion } from '../../contract/protected-caches.ts';
-import type { Region } from '../../contract/region.ts';
-import { hasDeclaredPath } from './reachability.ts';
+import type { Config } from '../contract/config.ts';
+import { formatServiceName } from '../contract/ecs-services.ts';
+import { listConfiguredCaches, listServicesInRegion } from '../contract/protected-caches.ts';
+import type { Region } from '../contract/region.ts';
+import { hasDeclaredPath } from './network-path.ts';
 
 /**
  * Each cache moves on its own, but a service needs all of its caches. Without a network path, it cannot work in any

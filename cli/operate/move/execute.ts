@@ -3,10 +3,10 @@ import { formatDuration } from '../../../functions/shared/time.ts';
 import { formatForTerminal } from '../../output/format-advice.ts';
 import { terminal, withDeferredInterrupt, withInterruptWarning } from '../../output/terminal.ts';
 import { createProgressPrinter } from '../../runs/step-lines.ts';
-import { listHostAdvice, readPreviousHost } from '../move/hosts.ts';
-import { originalIdReusedNote, replacesOriginal } from '../move/original-id.ts';
 import { getRowNames } from '../restore-batch/batch.ts';
 import { formatSuggestions } from '../restore-batch/notes.ts';
+import { listHostAdvice, readPreviousHost } from '../restore-fresh/hosts.ts';
+import { originalIdReusedNote, replacesOriginal } from '../restore-fresh/original-id.ts';
 import {
   type Clients,
   hasStrandedTasks,

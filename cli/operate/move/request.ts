@@ -4,13 +4,13 @@ import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import { placeServices } from '../../../functions/paging/lead/service-placement.ts';
 import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { placeServices } from '../../../functions/placement/split-services.ts';
 import type { ChangeOptions } from '../../aws/session.ts';
 import { resolveDatastoreOrCache } from '../../config/datastores.ts';
 import { requireOneOf, requireRegionOf } from '../../output/require-one-of.ts';
 import { UsageError } from '../../output/usage-error.ts';
-import type { SuggestedCommand } from '../move/move.ts';
+import type { SuggestedCommand } from '../restore-fresh/move.ts';
 
 /** The arguments of `gdf move`. */
 export interface MoveRequest extends ChangeOptions {

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { CacheState } from '../../cli/inspect/cache/read-cache.ts';
-import { describeCompletedMove, withConnectivityWarning } from '../../cli/operate/move/move-lines.ts';
-import { findConflictingChange, findRestoreBlocker } from '../../cli/operate/move/preconditions.ts';
+import { describeCompletedMove, withConnectivityWarning } from '../../cli/operate/restore-fresh/move-lines.ts';
+import { findConflictingChange, findRestoreBlocker } from '../../cli/operate/restore-fresh/preconditions.ts';
 import type { ClusterView } from '../../functions/backup-ports.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';

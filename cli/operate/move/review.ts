@@ -1,13 +1,13 @@
-import { type Locations, placeServices } from '../../../functions/paging/lead/service-placement.ts';
 import { listReunitingMoves } from '../../../functions/paging/lead/split-warning.ts';
+import { type Locations, placeServices } from '../../../functions/placement/split-services.ts';
 import { pluralise } from '../../../report/format.ts';
 import { createPrompter } from '../../output/prompts.ts';
 import { terminal } from '../../output/terminal.ts';
 import type { Line } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
-import type { SuggestedCommand } from '../move/move.ts';
 import { getRowNames } from '../restore-batch/batch.ts';
 import { formatSuggestions } from '../restore-batch/notes.ts';
+import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import { readClients } from './clients.ts';
 import { type GroupMove, isPlanned, type MoveRow } from './move-row.ts';
 import { planAll } from './plan-all.ts';
