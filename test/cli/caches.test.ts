@@ -239,6 +239,14 @@ test.each([
   expect(atHome?.findings.find(({ reason }) => reason === 'RestoreUntested')?.detail).toMatch(words);
 });
 
+test.each([
+  [{ passed }, /^Nothing to do/],
+  [{}, /test a restore: \S*gdf restore catalog --test$/],
+])("gdf status asks only for the recovery Region's restore test: %j", (tests, words) => {
+  const state = reading(notes({ tests }), { backup: answered(manifest), ...notes({ tests: {} }) });
+  expect(todoOf({ ...state, cache: withSpare })).toMatch(words);
+});
+
 test('while ElastiCache creates a cluster, gdf restore shows the elapsed time and how long the last test took', () => {
   const payload = { restore: aRestoration({ lastPass: passed }), cluster: { isOver: false, detail: 'it is creating' } };
   const lineAt = (at: Date) => restoreWorkflow.describeStep({ kind: 'left', state: 'CheckCluster', at, payload }, '');

@@ -225,10 +225,11 @@ const adviseOnOverdueBackup = ({ name, cache, lastGoodBackup, now }: CacheState)
   };
 };
 
+/** Only the recovery Region counts, as in a default restore test. `gdf ready` also lists the home Region. */
 const adviseOnTests = (cacheState: CacheState): NextStep | undefined => {
   const { name, cache } = cacheState;
   if (hasOngoingWrites(cacheState)) return undefined;
-  const readiness = evaluateCacheReadiness(cacheState);
+  const readiness = evaluateCacheReadiness(cacheState).filter(({ region }) => region !== cache.home);
   const inUse = findCurrentCluster(cacheState);
   const regions = readiness.flatMap(({ region, findings }) =>
     findings.some(({ subject }) => subject === 'test') ? region : [],
@@ -238,12 +239,10 @@ const adviseOnTests = (cacheState: CacheState): NextStep | undefined => {
   );
   if (unused)
     return buildReadyStep(name, 'reminder', `Another cluster in ${unused.region} blocks restore tests there.`);
-  const untested = readiness.find(({ findings }) => findings.some(({ reason }) => reason === 'RestoreUntested'));
-  if (!untested) return undefined;
-  const options = { test: true, region: untested.region === cache.home && untested.region };
+  if (!readiness.some(({ findings }) => findings.some(({ reason }) => reason === 'RestoreUntested'))) return undefined;
   return {
     action: 'test',
     severity: 'reminder',
-    text: advice`When convenient, test a restore: ${gdfCommand('restore', name, options)}`,
+    text: advice`When convenient, test a restore: ${gdfCommand('restore', name, { test: true })}`,
   };
 };
