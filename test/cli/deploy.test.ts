@@ -117,10 +117,13 @@ test.each([
   });
 });
 
-test('a script is replaced while there are stacks, and kept once only it has the IDs', async () => {
+test('a script is replaced while there are stacks, and kept once the file cannot be checked against them', async () => {
+  addBootstrapStack();
   const prepareFolder = () => writeFileSync(script, 'earlier');
   expect((await run(destroy, live, { prepareFolder })).files[script]).toMatch(/^#!/);
-  expect((await run(destroy, live, { prepareFolder })).files[script]).toBe('earlier');
+  const { files, text } = await run(destroy, live, { prepareFolder });
+  expect(files[script]).toBe('earlier');
+  expect(text).toContain(`${script} is from an earlier run`);
 });
 
 test('a script that cannot be written does not stop the deletion, and is not advised', async () => {

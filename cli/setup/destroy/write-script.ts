@@ -16,9 +16,13 @@ export const getScriptFile = ({ account, name }: Config, region: string | undefi
  * stop the deletion, because a later run can write the script elsewhere.
  */
 export const writeRemovalScript = (removal: Removal, { hasStacks }: { readonly hasStacks: boolean }): boolean => {
-  const { file, bootstrapStacks } = removal;
-  // Once Terraform has deleted the bootstrap stacks, only the earlier script has the IDs of their resources.
-  if (!hasStacks && bootstrapStacks.length === 0 && existsSync(file)) return true;
+  const { file } = removal;
+  // Without stacks, the configuration cannot be checked, and may be outdated. Once Terraform has deleted the bootstrap
+  // stacks, the earlier script is also the only one with the IDs of their resources.
+  if (!hasStacks && existsSync(file)) {
+    terminal.printMessage(`${file} is from an earlier run, and is unchanged.`);
+    return true;
+  }
   const script = generateRemovalScript(removal, readFileSync(stepsFile, 'utf8'));
   try {
     // Replace a symbolic link instead of following it.
