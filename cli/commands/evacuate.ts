@@ -2,16 +2,15 @@ import { command, createDryRunOption, createReasonOption, createYesOption } from
 import { assertInteractive, createPrompter } from '../output/prompts.ts';
 
 export const evacuate = command('evacuate', {
-  summary: 'move all primaries out of a Region',
+  summary: 'fail over all datastores of a Region that is down',
   description:
-    'Performs a dry run for each datastore and shows the results in a table. After you type the Region name to confirm, gdf switches over the first datastore, and then the rest five at a time. If any dry run is blocked, nothing starts. If a switchover is not lossless, no further switchovers start.\n\nWith --failover, gdf starts one failover per second. It skips datastores that a guard would block or that already have a run in progress.\n\nNothing is rolled back. To resume an evacuation, run the same command again.',
+    'Performs a dry run for each datastore and shows the results in a table. You then type the Region name to confirm.\n\nWith --failover, gdf starts one failover per second. It skips datastores that a guard would block or that already have a run in progress. If runs are waiting for approval, use gdf approve --all.\n\nFor a planned move, use gdf move, which includes the backed-up caches. Without --failover, gdf evacuate switches over only the datastores: the first alone, and then the rest five at a time. If any dry run is blocked, nothing starts. If a switchover is not lossless, no further switchovers start.\n\nNothing is rolled back. To resume an evacuation, run the same command again.',
   failsIf: 'gdf could not confirm that every primary has left the Region and that its clients can write',
   task: 'operations.md#evacuate-a-region',
   examples: [
-    'gdf evacuate us-east-1 --dry-run',
-    "gdf evacuate us-east-1 --reason 'network maintenance'",
+    'gdf evacuate us-east-1 --failover --dry-run',
     'gdf evacuate us-east-1 --failover',
-    'gdf evacuate us-west-2 sessions carts --region us-east-1',
+    'gdf evacuate us-east-1 sessions carts --failover --region us-west-2',
   ],
 })
   .argument('<from>', 'the Region to evacuate')

@@ -2,7 +2,7 @@ import { Option } from '@commander-js/extra-typings';
 import { command, createDryRunOption, createReasonOption, createYesOption } from '../config/options.ts';
 
 export const move = command('move', {
-  summary: "move an application's caches to a Region together",
+  summary: 'fail back, or make a planned move to another Region',
   description:
     'Fails back after an outage, or moves to another Region for a DR exercise. gdf performs a dry run for each datastore and backed-up cache, and starts nothing if any is blocked. After you type the Region name to confirm, it backs up the backed-up caches and creates their new clusters, while clients stay where they are. It then switches over the datastores, moves the other clients, and waits for the ECS services to restart.\n\nA backed-up cache loses the writes after its backup. Either accept that with --keep-writing, or stop your writers and specify --writers-stopped. A datastore loses nothing.\n\nTo continue after Ctrl-C or a failure, run the same command again. gdf asks before it uses a cluster that an earlier command created, even with --yes.',
   failsIf: 'a cache is blocked or did not move cleanly, or an ECS service has not picked up the new endpoints',

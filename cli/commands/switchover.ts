@@ -1,14 +1,11 @@
 import { command, createDryRunOption, createReasonOption, createYesOption } from '../config/options.ts';
 
 export const switchover = command('switchover', {
-  summary: 'move a healthy primary without losing writes',
+  summary: "move one datastore's healthy primary without losing writes",
   description:
-    'Shows a dry run first, including how long writes would pause. After you type the datastore name to confirm, gdf starts the run and shows its progress. If a guard blocks the run, nothing changes.',
+    'Shows a dry run first, including how long writes would pause. After you type the datastore name to confirm, gdf starts the run and shows its progress. If a guard blocks the run, nothing changes.\n\nTo fail back, or to move several caches, use gdf move.',
   task: 'operations.md#perform-a-switchover',
-  examples: [
-    'gdf switchover sessions',
-    "gdf switchover sessions --region us-east-1 --reason 'failback after the outage'",
-  ],
+  examples: ['gdf switchover sessions', "gdf switchover sessions --region us-west-2 --reason 'us-east-1 maintenance'"],
 })
   .argument('[datastore]', 'optional if there is only one')
   .option('--region <region>', 'the Region to promote (default: the first reachable SECONDARY in `preference`)')
