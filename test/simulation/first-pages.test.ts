@@ -36,6 +36,16 @@ test('without us-east-1, the approval request and gdf say that DNS clients will 
     expect(stage.see.record()).toBe(stage.see.host(home));
   }));
 
+test('so does the plan of gdf evacuate', () =>
+  told({ ...initDefaults, policy: { automation: 'off' } }, async (stage, gdf) => {
+    expect((await gdf(`gdf evacuate ${home} --dry-run`)).text).not.toMatch(dnsWarning);
+    await loseHome(stage);
+    const { text } = await gdf(
+      `gdf evacuate ${home} --failover --override TooFewConfirmations,LossAboveLimit --by ada --dry-run`,
+    );
+    expect(text).toMatch(dnsWarning);
+  }));
+
 test('so does the first page of an automatic failover', () =>
   told('two', async (stage) => {
     await loseHome(stage);

@@ -6,6 +6,7 @@ import {
 } from '../../../functions/contract/ecs-services.ts';
 import { namePlaceholder, reasonPlaceholder } from '../../../functions/contract/placeholders.ts';
 import { dataLosingGuards } from '../../../functions/decision/guards.ts';
+import { getDnsWarning } from '../../../functions/paging/lead/dns-warning.ts';
 import { getPathWarning, getServiceWarning } from '../../../functions/paging/lead/reachability.ts';
 import { moveAnywayLabel } from '../../../functions/paging/pages/run-advice.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
@@ -96,14 +97,15 @@ export const formatRequiredRestarts = (
 /** Warns if applications may be unable to reach the new primaries. Pure. */
 export const listPathWarnings = (
   plans: readonly Plan[],
-  { from }: EvacuationRequest,
+  { from, failover }: EvacuationRequest,
   session: PrintOptions & { readonly config: Config },
 ): readonly Line[] => {
   const warnings = plans.flatMap(({ name, step, to }) => {
     const datastore = session.config.datastores[name];
     if (step !== 'start' || !datastore) return [];
     const move = { stage: 'offered', from, to } as const;
-    return [getServiceWarning(datastore, move), getPathWarning(datastore, move)].flatMap((advice) =>
+    const dnsWarning = getDnsWarning(datastore, { ...move, isOriginUnconfirmed: failover === true });
+    return [dnsWarning, getServiceWarning(datastore, move), getPathWarning(datastore, move)].flatMap((advice) =>
       advice ? { name, text: formatForTerminal(session, advice) } : [],
     );
   });
