@@ -511,8 +511,7 @@ export const findings = {
   },
   AwayFromHome: {
     summary: 'the primary is not in its home Region',
-    action:
-      'At a convenient time, move the primary back with a switchover, together with any other caches that its application needs.',
+    action: advice`At a convenient time, move the primary back with \`${gdf('move')}\`, together with any other caches that its application needs.`,
   },
   PromotionUntried: {
     summary: 'this Region has never been promoted',
