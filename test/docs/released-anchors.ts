@@ -44,12 +44,15 @@ export const releasedAnchors: readonly string[] = [
 /** The other places in the manual that a release names in its pages, its output or the files that it generates. */
 export const releasedLinks: readonly string[] = `
   SECURITY.md#permissions SECURITY.md#restrict-who-can-approve docs/backup-reference.md
-  docs/backups.md#recover-a-deleted-backup docs/change.md#turn-compact-on-or-off docs/cli.md
+  docs/backups.md#load-a-backup-into-a-global-datastore docs/backups.md#recover-a-deleted-backup
+  docs/backups.md#restore-into-an-isolated-network docs/bootstrap.md#passwords docs/bootstrap.md#remove
+  docs/change.md#remove-everything docs/change.md#retained-resources docs/change.md#turn-compact-on-or-off docs/cli.md
   docs/clients.md#authentication docs/clients.md#cluster-mode docs/clients.md#restart-the-service
   docs/clients.md#the-login docs/configuration.md docs/console.md docs/deploy.md#connect-your-applications
   docs/deploy.md#if-terraform-or-cloudformation-owns-the-global-datastore docs/deploy.md#permissions-in-the-cache
   docs/deploy.md#turn-on-automatic-failover docs/deployments.md#move-a-datastore docs/kubernetes.md
-  docs/measurements.md#cost docs/measurements.md#promotion docs/operations.md docs/paging.md docs/proxy-reference.md
+  docs/measurements.md#cost docs/measurements.md#promotion docs/operations.md docs/paging.md
+  docs/peering.md#the-proxy docs/peering.md#without-peering docs/proxy-reference.md
   docs/proxy.md#without-a-path-between-the-vpcs docs/proxy.md#without-connectivity-between-the-vpcs
   docs/restart.md#limits docs/restart.md#without-peering docs/safety.md docs/takeover.md
   docs/terraform.md#protect-your-caches docs/trial.md docs/url.md`
