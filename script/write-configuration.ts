@@ -36,10 +36,7 @@ export const withChildren = (setting: Setting): readonly Setting[] => [
   ...setting.children.flatMap(withChildren),
 ];
 
-/**
- * Returns the page with a regenerated table after each `<!-- settings of Type -->` and a regenerated list after
- * `<!-- patterns -->`.
- */
+/** Returns the page with a regenerated table after each `<!-- settings of Type -->`. */
 export const rewritten = (page: string): string => {
   const all = settings().flatMap(withChildren);
   // Some types are used in two places.
@@ -50,9 +47,10 @@ export const rewritten = (page: string): string => {
     ['| setting | type | default | meaning |', '|---|---|---|---|']
       .concat(unique.filter(({ owner }) => owner === type).flatMap((setting) => buildRows(setting, headings)))
       .join('\n');
-  return page
-    .replace(/(<!-- settings of (\w+) -->\n)(?:\|.*\n)*/g, (_, marker, type) => `${marker}${buildTable(type)}\n`)
-    .replace(/(<!-- patterns -->\n)```.*?```/s, (_, marker) => `${marker}\`\`\`\n${formatPatterns(unique)}\n\`\`\``);
+  return page.replace(
+    /(<!-- settings of (\w+) -->\n)(?:\|.*\n)*/g,
+    (_, marker, type) => `${marker}${buildTable(type)}\n`,
+  );
 };
 
 /** Formats a value as users would write it in TypeScript. */
@@ -138,20 +136,6 @@ const between = ([min, max]: readonly [number | undefined, number | undefined], 
   if (max === undefined) return min === undefined ? [] : [min === 1 ? 'not empty' : `${min} or more${unit}`];
   if (min === max) return [`exactly ${max}`];
   return [min === undefined ? `at most ${max}${unit}` : `${min} to ${max}${unit}`];
-};
-
-/** Lists each regular expression once, after the settings that must match it. */
-const formatPatterns = (all: readonly Setting[]): string => {
-  const uses = all.flatMap(({ name, schema }) =>
-    listSubschemas(schema).flatMap(({ pattern, format }) => {
-      if (pattern === undefined || format === 'email') return [];
-      if (isRegion({ pattern })) return [{ pattern, use: 'a Region' }];
-      return [{ pattern, use: pattern === toSchema(schema.propertyNames).pattern ? `a name under ${name}` : name }];
-    }),
-  );
-  return [...Map.groupBy(uses, ({ pattern }) => pattern)]
-    .map(([pattern, group]) => `${[...new Set(group.map(({ use }) => use))].join(', ')}\n    ${pattern}`)
-    .join('\n');
 };
 
 if (import.meta.main) writeFileSync(pageFile, rewritten(readFileSync(pageFile, 'utf8')));
