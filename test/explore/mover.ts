@@ -10,7 +10,7 @@ import { wrapOutput } from './readings/reading.ts';
 import { movePreviewsIn, scalingsIn } from './readings/words.ts';
 import { ASIDE, type Recording } from './record.ts';
 import { extractShare } from './share.ts';
-import { MINUTE_MS, snapshotEveryMs, type Task } from './story.ts';
+import { MINUTE_MS, type Task } from './story.ts';
 import type { Writers } from './writers.ts';
 
 type Verb = 'move' | 'cleanup';
@@ -166,7 +166,8 @@ export class Mover {
   #startApplication(): Application {
     if (!this.#application) {
       this.#application = new Application(this.#stage);
-      this.#application.start({ everyMs: snapshotEveryMs, prefix: ASIDE });
+      // gdf cannot tell a slower writer from the health checks, as docs/safety.md states.
+      this.#application.start({ everyMs: 2_000, prefix: ASIDE });
     }
     return this.#application;
   }
