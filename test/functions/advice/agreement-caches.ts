@@ -58,11 +58,13 @@ const mostly = <const T>(usual: T, ...others: T[]) =>
   fc.oneof({ arbitrary: fc.constant(usual), weight: 2 }, fc.constantFrom(...others));
 
 /** The ground truth for a cache under `backups`. The cache was healthy until the fault began. */
-export const cacheWorlds = fc.record({
+const drawnWorlds = fc.record({
   atHome: fc.constantFrom('no restore', 'restore', 'spare'),
   /** The Regions that have a network path to the other Region, and the Regions that have an ECS service. */
   paths: fc.subarray(regions),
   services: fc.subarray(regions),
+  /** The network in the recovery Region. */
+  network: mostly('connected', 'isolated'),
   usedIn: fc.constantFrom(home, away),
   /** The state of the active cluster. `WRONGPASS` rejects only our functions. */
   fault: fc.oneof(fc.constantFrom('none', 'dead'), fc.constantFrom('dead', 'OOM', 'WRONGPASS', 'deleted', 'creating')),
@@ -76,7 +78,12 @@ export const cacheWorlds = fc.record({
   /** `stuck`: the DNS record points to another host, and Route 53 is not responding. */
   record: mostly('right', 'stuck'),
 });
-export type CacheWorld = typeof cacheWorlds extends fc.Arbitrary<infer T> ? T : never;
+export type CacheWorld = typeof drawnWorlds extends fc.Arbitrary<infer T> ? T : never;
+
+/** A configuration with an isolated network cannot also declare a path. */
+export const cacheWorlds = drawnWorlds.map(
+  (world): CacheWorld => (world.network === 'isolated' ? { ...world, paths: [] } : world),
+);
 
 /** The pages that the Regions have sent by a given minute, and the state that gdf reads at that time. */
 interface CacheScene {
@@ -105,7 +112,7 @@ export const simulateCache = async (world: CacheWorld) => {
   return { scenes: [{ ...before, pages: [...restored, ...before.pages] }, during, after], during, alarms };
 };
 
-const cacheOf = ({ atHome, paths, services }: CacheWorld): BackedUpCache => {
+const cacheOf = ({ atHome, paths, services, network }: CacheWorld): BackedUpCache => {
   const settings = { subnetGroup: 'caches', securityGroups: ['sg-0'] };
   const restores = {
     'no restore': catalog.restore,
@@ -115,7 +122,12 @@ const cacheOf = ({ atHome, paths, services }: CacheWorld): BackedUpCache => {
   return {
     ...catalog,
     restore: restores[atHome],
-    network: Object.fromEntries(regions.map((region) => [region, { reachesOthers: paths.includes(region) }])),
+    network: Object.fromEntries(
+      regions.map((region) => [
+        region,
+        { reachesOthers: paths.includes(region), isolated: network === 'isolated' && region === away },
+      ]),
+    ),
     ecsServices: Object.fromEntries(services.map((region) => [region, [web]])),
   };
 };
@@ -312,7 +324,7 @@ const readPageInputs = async (
     ...(await readRunningOrStoppedRestore(ports.restores, { name, regions })),
     used: inUse.region === localRegion ? read(inUse).view : undefined,
     unused: valueOrUndefined(view),
-    backup: answered(world.lacks === 'a backup' ? undefined : manifest),
+    backup: world.lacks === 'a backup' ? answered(undefined) : failed('dark'),
     countedCluster: await countKeys(ports, subject, restoreTarget),
     isTargetUnreachable: view.outcome === 'dark',
     blockers:

@@ -7,6 +7,7 @@ import { canAllWrite } from '../../../cli/inspect/datastore/clients.ts';
 import { buildDatastoreReport } from '../../../cli/inspect/datastore/datastore-report.ts';
 import type { Status } from '../../../cli/inspect/datastore/read-status.ts';
 import { areAllServicesCurrent } from '../../../cli/inspect/services/service-status.ts';
+import type { CacheStep } from '../../../functions/backups/advice/next-step.ts';
 import { buildCacheDownPage, getCacheOutageStep } from '../../../functions/backups/watch/outage-pages.ts';
 import { type Advice, getStatements } from '../../../functions/contract/advice.ts';
 import type { AvailabilityVerdict } from '../../../functions/contract/availability.ts';
@@ -62,9 +63,10 @@ const expectNoAllClear = (pages: readonly ComposedPage[]): void => {
 };
 
 describe('a cache under backups', () => {
+  type Network = CacheWorld['network'];
   const dead: CacheWorld = {
     ...{ atHome: 'restore', paths: [], services: [east], usedIn: east, fault: 'dead', outOfReach: 'nothing' },
-    ...{ other: 'deleted', spare: 'deleted', run: 'none', lacks: 'nothing', record: 'right' },
+    ...{ other: 'deleted', spare: 'deleted', run: 'none', lacks: 'nothing', record: 'right', network: 'connected' },
   };
   /** These examples make every seed reach every step and every problem. */
   const variants: Partial<CacheWorld>[] = [
@@ -76,12 +78,39 @@ describe('a cache under backups', () => {
     { outOfReach: 'its Region', paths: [east] },
     { atHome: 'no restore', usedIn: west },
     { atHome: 'spare' },
+    ...(
+      [
+        {},
+        { fault: 'deleted' },
+        { atHome: 'spare' },
+        { atHome: 'no restore' },
+        { outOfReach: 'its Region' },
+        { outOfReach: 'its Region', other: 'available' },
+        { usedIn: west },
+      ] as const
+    ).map((each) => ({ ...each, network: 'isolated' as const })),
     { fault: 'none', outOfReach: 'the link' },
     { fault: 'none', record: 'stuck' },
     { fault: 'none', lacks: 'a subnet' },
   ];
   const examples = variants.map((each) => ({ ...dead, ...each }));
   const always = alwaysIn(cacheWorlds, { play: simulateCache, numRuns: 36, examples });
+
+  /** The networks in which some world must reach each step. A new step does not compile until it is listed here. */
+  const requiredNetworks: Readonly<Record<CacheStep, readonly [Network, ...Network[]]>> = {
+    EndRefusal: ['connected'],
+    AwaitRun: ['connected'],
+    AwaitCluster: ['connected'],
+    ChooseBackup: ['connected', 'isolated'],
+    RestoreInPlace: ['isolated'],
+    ReadRefuge: ['connected'],
+    ResumeRestore: ['connected'],
+    CompareClusters: ['connected', 'isolated'],
+    ConfigureRestore: ['connected'],
+    ClearRefuge: ['connected'],
+    CorrectFindings: ['connected'],
+    Restore: ['connected', 'isolated'],
+  };
 
   const acceptsWrites = ({ fault, outOfReach }: CacheWorld): boolean =>
     (fault === 'none' || fault === 'WRONGPASS') && outOfReach !== 'its Region';
@@ -103,7 +132,7 @@ describe('a cache under backups', () => {
     }));
 
   test('in an outage, pages and gdf choose the same step and Region, unless gdf has more information', async () => {
-    const agreed = new Set<string>();
+    const agreed = { connected: new Set<CacheStep>(), isolated: new Set<CacheStep>() };
     await always(({ during, alarms }, world) => {
       // gdf reaches both sides of a network partition.
       if (world.outOfReach === 'the link') return;
@@ -115,12 +144,17 @@ describe('a cache under backups', () => {
         expect(step).toBe(
           getCacheOutageStep(seen) === 'Restore' && isHidden ? 'CorrectFindings' : getCacheOutageStep(seen),
         );
-        // The deleted cluster is restored in place, which is not a cutover.
-        expect(move?.to).toBe(step === 'ChooseBackup' ? undefined : page.requests?.[0]?.region);
-        agreed.add(getCacheOutageStep(seen));
+        // A restore in place is not a cutover.
+        const isInPlace = step === 'ChooseBackup' || step === 'RestoreInPlace';
+        expect(page.requests?.[0]?.region).toBe(isInPlace ? world.usedIn : move?.to);
+        if (isInPlace) expect(move).toBeUndefined();
+        agreed[world.network].add(getCacheOutageStep(seen));
       }
     });
-    expect(agreed.size).toBe(11);
+    const unreached = Object.entries(requiredNetworks).flatMap(([step, networks]) =>
+      networks.filter((network) => !agreed[network].has(step as CacheStep)).map((network) => `${step}, ${network}`),
+    );
+    expect(unreached).toEqual([]);
   });
 
   test('for the same cutover, pages and gdf both warn about a missing network path and that no service can use the cluster', () =>
