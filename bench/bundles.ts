@@ -6,7 +6,7 @@ import { variables } from '../functions/contract/settings.ts';
 import { failoverGroups } from '../infra/bundle-functions.ts';
 import { readAssembly } from '../sandbox/cloudformation.ts';
 import { freshAssembly } from '../sandbox/world.ts';
-import { releasedFunctions, sixthRelease } from '../test/upgrade/released.ts';
+import { releasedFunctions, releases } from '../test/upgrade/released.ts';
 import { deployedFunctions } from './deployments.ts';
 import { median, printTable } from './table.ts';
 
@@ -44,7 +44,7 @@ export const bundles = async (): Promise<void> => {
   const rows = [...new Map(functions.map(({ name, code }) => [name, path.join(code, 'index.mjs')]))]
     .sort(([a], [b]) => a.localeCompare(b))
     .map(([name, file]) => buildRow({ name, file }, path.join(released, `${kebabCase(name)}.mjs`)));
-  printTable(`Cold start: import and warm-up call in a new process, alternating with ${sixthRelease}`, rows, [
+  printTable('Cold start: import and warm-up call in a new process, alternating with 0.5.0', rows, [
     `Times and ratios are medians. For functions on the failover path, the ratio must not exceed ${ratioLimit}.`,
     "Measured on this machine's CPU. A small Lambda function gets only a fraction of a core.",
   ]);
@@ -118,10 +118,10 @@ const runInNewProcess = ({ name, file }: Entry, script: string) => {
 
 /** Bundles the release with its own bundler and demo configuration, using the currently installed dependencies. */
 const releasedBundles = async (): Promise<string> => {
-  const root = fileURLToPath(new URL('..', releasedFunctions(sixthRelease)));
+  const root = fileURLToPath(new URL('..', releasedFunctions('0.5.0')));
   const imported = (file: string) => {
     mkdirSync(path.dirname(path.join(root, file)), { recursive: true });
-    writeFileSync(path.join(root, file), execFileSync('git', ['show', `${sixthRelease}:${file}`]));
+    writeFileSync(path.join(root, file), execFileSync('git', ['show', `${releases['0.5.0']}:${file}`]));
     return import(pathToFileURL(path.join(root, file)).href);
   };
   const folder = path.join(root, 'bundles');

@@ -7,7 +7,7 @@ import { acceptLoss, flush, replaceCluster } from '../test/stage/lost-keys.ts';
 import { backUpAll, collectIncidents, initDefaults } from '../test/stage/nights.ts';
 import { missingRule, rotationAndRepair } from '../test/stage/shared-causes.ts';
 import { moveToIdleStandby, plannedMove, quarterHourlyStalls, shardMaintenance } from '../test/stage/silent-causes.ts';
-import { eighthRelease, releasedHandlers } from '../test/upgrade/released.ts';
+import { releasedHandlers } from '../test/upgrade/released.ts';
 import { median, printTable } from './table.ts';
 
 const seeds = [1, 2, 3];
@@ -60,7 +60,7 @@ const causes: readonly Cause[] = [
 
 /** Counts the incidents for each cause, and compares them with those of 0.7.0's functions. */
 export const printIncidentsPerCause = async (): Promise<void> => {
-  const released = await releasedHandlers(eighthRelease);
+  const released = await releasedHandlers('0.7.0');
   const rows = [];
   for (const cause of causes) {
     const [before, now] = [await playSeeds(cause, released), await playSeeds(cause)];

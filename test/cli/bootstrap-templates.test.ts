@@ -5,8 +5,8 @@ import * as current from '../../cli/setup/bootstrap/template.ts';
 import { skipped, withRelease } from '../upgrade/played.ts';
 import { releasedCheckout } from '../upgrade/released.ts';
 
-/** 0.7.0, the first release with bootstrap stacks. */
-const release = 'c80d5e12';
+/** The first release with bootstrap stacks. */
+const release = '0.7.0';
 const stack = { deployment: { account: '111122223333', name: 'shop' }, name: 'shop-failover-bootstrap-us-west-2' };
 const source = 'arn:aws:secretsmanager:us-east-1:111122223333:secret:prod/app-AbCdEf:REDIS_URL::';
 const networks = [

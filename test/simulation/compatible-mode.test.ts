@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
 import type { Stage } from '../stage/stage.ts';
 import { withRelease } from '../upgrade/played.ts';
-import { releasedHandlers, seventhRelease } from '../upgrade/released.ts';
+import { releasedHandlers } from '../upgrade/released.ts';
 import { away, home, told } from './with-gdf.ts';
 
 const enterCompatibleMode = ({ config, datastore, elasticache }: Stage): void => {
@@ -56,7 +56,7 @@ withRelease.each([
   ['default', home, away],
   ['spares', away, home],
 ] as const)('%s: an upgrade keeps the configuration endpoint that a release published', async (shape, ...regions) => {
-  const [code, upgraded] = [await releasedHandlers(seventhRelease), new Set<string>()];
+  const [code, upgraded] = [await releasedHandlers('0.6.0'), new Set<string>()];
   const story = async (stage: Stage): Promise<void> => {
     const before = observe(stage);
     expect(stage.see.published(away)).toHaveProperty('configuration');

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { skipped, withRelease } from '../upgrade/played.ts';
-import { releasedHandlers, seventhRelease } from '../upgrade/released.ts';
+import { releasedHandlers } from '../upgrade/released.ts';
 import { away, home, told } from './with-gdf.ts';
 
 const pagesOf = ({ see }: Stage) =>
@@ -112,8 +112,8 @@ test('an approver is told that the primary still receives writes', () =>
 withRelease.each([
   [home, /security group may be blocking the health checks, or a slow command/],
   [away, /a write in us-east-1 itself failed: .*timed out \(connect\)\.$/m],
-])(`a test write that times out is understood while %s runs ${seventhRelease}${skipped}`, async (oldRegion, line) => {
-  const code = await releasedHandlers(seventhRelease);
+])(`a test write that times out is understood while %s runs 0.6.0${skipped}`, async (oldRegion, line) => {
+  const code = await releasedHandlers('0.6.0');
   const story: Parameters<typeof told>[1] = async (stage, gdf) => {
     await gdf('gdf backup');
     lockOut(stage);

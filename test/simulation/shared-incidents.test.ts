@@ -5,7 +5,7 @@ import { backUpAll, collectIncidents, initDefaults } from '../stage/nights.ts';
 import { missingRule, rotatePassword, rotationAndRepair, storePassword } from '../stage/shared-causes.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { skipped, withRelease } from '../upgrade/played.ts';
-import { eighthRelease, releasedHandlers } from '../upgrade/released.ts';
+import { releasedHandlers } from '../upgrade/released.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
 const asInit = (shape: Shape) => ({ ...initDefaults, profile: 'economy', shape }) as const;
@@ -70,7 +70,7 @@ describe.each<[string, Shape, string]>([
   );
 
   withRelease.each([home, away])(`opens an incident in each Region while %s runs 0.7.0${skipped}`, async (old) => {
-    const code = await releasedHandlers(eighthRelease);
+    const code = await releasedHandlers('0.7.0');
     await told(
       asInit(shape),
       async (stage) =>

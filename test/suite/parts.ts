@@ -34,7 +34,6 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/lockouts.test.ts',
     'test/simulation/lost-keys.test.ts',
     'test/simulation/monitoring.test.ts',
-    'test/simulation/lost-keys.test.ts',
     'test/simulation/move-together.test.ts',
     'test/simulation/old-clusters.test.ts',
     'test/simulation/original-id.test.ts',
@@ -64,7 +63,10 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/clients/multi-db.world.test.ts',
     'test/docs/entry-point.world.test.ts',
   ],
-  'Upgrades from before the last release.': ['test/upgrade/earlier-releases.test.ts'],
+  'Further upgrades. test/upgrade/upgrade.test.ts plays a failover and a restore with the newest release.': [
+    'test/upgrade/earlier-releases.test.ts',
+    'test/upgrade/newest-release.test.ts',
+  ],
   'An upgrade in place. Each synthesises the stacks of a release, and those of today in both layouts.': [
     'test/upgrade/export.world.test.ts',
     'test/upgrade/in-place.world.test.ts',

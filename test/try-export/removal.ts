@@ -6,7 +6,7 @@ import demo from '../../failover.config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { home, recovery } from '../first-deployment/clients.ts';
 import type { NewUser } from '../first-deployment/story.ts';
-import { eighthRelease, releasedCheckout } from '../upgrade/released.ts';
+import { releasedCheckout } from '../upgrade/released.ts';
 import { revokePrintedRules, runRemovalScript } from './removal-script.ts';
 import type { Story } from './stories.ts';
 
@@ -95,7 +95,7 @@ export const outAgain: Story<NewUser> = {
     const { gdf, aws, account, file } = user;
     await addOwnResources(user);
     original = await listAccount(user);
-    const program = path.join(releasedCheckout(eighthRelease), 'cli/main.ts');
+    const program = path.join(releasedCheckout('0.7.0'), 'cli/main.ts');
     await gdf(`${init} --password-from ${account.passwordSource}`, { program });
     const ids = await listBootstrapIds(user);
     rmSync(file);

@@ -15,7 +15,7 @@ import { runGdf } from '../cli/run-gdf.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, look, outageUntil, reconcile, run, settledWorld, stop, watch, west } from '../support/world.ts';
 import { skipped, withRelease } from './played.ts';
-import { releasedAssembly, seventhRelease, sixthRelease } from './released.ts';
+import { newestRelease, releasedAssembly } from './released.ts';
 import { LiveStack } from './stack-update.ts';
 
 /*
@@ -36,10 +36,10 @@ let world: World;
 afterEach(() => world?.stop());
 
 withRelease.each([
-  [sixthRelease, 'without compact', config, config],
-  [sixthRelease, 'that turns compact on', config, compact],
-  [seventhRelease, 'with compact', compact, compact],
-])(
+  ['0.5.0', 'without compact', config, config],
+  ['0.5.0', 'that turns compact on', config, compact],
+  [newestRelease, 'with compact', compact, compact],
+] as const)(
   `runs that began on %s succeed after an upgrade %s${skipped}`,
   async (release, _, previous, next) => {
     const released = assemblies.get(release) ?? releasedAssembly(release, previous);

@@ -1,6 +1,6 @@
 /**
  * Simulates outages while some Regions still run a release and others run this version. Prints a JSON line with each
- * outage's name and problems. The argument `last` or `earlier` selects the releases.
+ * outage's name and problems. The argument `quick`, `newest` or `earlier` selects a group of `upgrades`.
  */
 import {
   epochIn,
@@ -14,16 +14,17 @@ import type { Code } from '../simulation/functions/handlers.ts';
 import { simulateRun } from '../simulation.ts';
 import type { Scenario, Shape, Stage } from '../stage/stage.ts';
 import { promotionsOf } from '../stage/verdict.ts';
-import { firstRelease, fourthRelease, lastRelease, releasedHandlers, thirdRelease } from './released.ts';
+import { isBefore, newestRelease, type Release, releasedHandlers } from './released.ts';
 
 const minute = 60_000;
+
+type Member = 'home' | 'target';
 
 interface Upgrade {
   readonly name: string;
   /** The member Regions that initially run the release. */
-  readonly old: readonly ('home' | 'target')[];
-  /** @default the second release */
-  readonly release?: string;
+  readonly old: readonly Member[];
+  readonly release: Release;
   readonly takeover?: true;
   /** The upgrade turns the setting on. Until then, `Restart` does nothing. */
   readonly ecsServices?: true;
@@ -74,11 +75,146 @@ const runFor = async (
   await stage.advance(7 * minute);
 };
 
-const upgrades: readonly Upgrade[] = [
+/** One story for each member Region that can be the one that still runs the release. */
+const inEitherRegion = (story: (old: Member) => Omit<Upgrade, 'old'>): Upgrade[] =>
+  (['home', 'target'] as const).map((old) => ({ ...story(old), old: [old] }));
+
+const restoreBothWays = (release: Release): Upgrade[] =>
+  inEitherRegion((old) => ({
+    name: `each Region restores a backup from the other, while the ${old} Region runs the release`,
+    release,
+    shape: 'cache-both-ways',
+    promotions: 0,
+    play: async (stage) => {
+      const [home, away] = ['us-east-1', 'us-west-2'];
+      for (const [from, to] of [
+        [home, away],
+        [away, home],
+      ] as const) {
+        await stage.caches.write(from, from);
+        await runFor(stage, [from, 'backup'], { accept: true });
+        await stage.people.deleteCluster(from);
+        await stage.advance(6 * minute);
+        await runFor(stage, [to, 'restore']);
+        if (stage.see.published(from)?.primaryRegion !== to || !stage.see.holds(to, from))
+          throw new Error(`clients did not get the data of ${from} in ${to}`);
+      }
+    },
+  }));
+
+const failOver = (release: Release): Upgrade[] =>
+  inEitherRegion((old) => ({
+    name: `the home Region is lost while the ${old} Region runs the release, and the target Region is upgraded afterwards`,
+    release,
+    play: async (stage, upgrade) => {
+      loseHome(stage);
+      await promoted(stage);
+      upgrade(stage.preferred);
+    },
+  }));
+
+const failOverAndBack = (release: Release): Upgrade[] =>
+  inEitherRegion((old) => ({
+    name: `a failover and a failback while the ${old} Region runs the release, and a switchover after the upgrade`,
+    release,
+    promotions: 3,
+    play: async (stage, upgrade) => {
+      loseHome(stage);
+      await promoted(stage);
+      await untilKey(stage, { region: stage.preferred, value: epochIn(stage, stage.preferred), within: 2 * minute });
+      stage.network.heal(stage.primary);
+      const back = await switchOver(stage, stage.primary);
+      for (const region of stage.regions) upgrade(region);
+      const next = await switchOver(stage, stage.preferred);
+      // A move is dated only if every Region supports that.
+      const isDated = (counter: number): boolean => counter >= 1_000_000;
+      if (!(isBefore(release, '0.4.0') ? back === 4 : isDated(back)) || !isDated(next) || next <= back)
+        throw new Error(`the counters were ${back} and ${next}`);
+    },
+  }));
+
+const takeOver = (release: Release): Upgrade[] =>
+  inEitherRegion((old) => ({
+    name: `with a takeover, the home Region is lost, and the ${old} Region runs the release`,
+    release,
+    takeover: true,
+    play: async (stage) => {
+      loseHome(stage);
+      await promoted(stage);
+      await stage.advance(minute);
+      if (stage.flag.isRaised() !== (old === 'home' || !isBefore(release, '0.2.0')))
+        throw new Error('the takeover Region must raise the flag if and only if its version supports that');
+    },
+  }));
+
+const recoverEarly = (release: Release): Upgrade[] =>
+  inEitherRegion((old) => ({
+    name: `the home Region is lost and recovers before the API reports the roles; the ${old} Region runs the release`,
+    release,
+    play: async (stage) => {
+      stage.elasticache.delays.promotionVisible = 4 * minute;
+      loseHome(stage);
+      await stage.advance(2 * minute);
+      stage.network.heal(stage.primary);
+      await promoted(stage);
+    },
+  }));
+
+const upgradeInOutage = (release: Release, seconds: number): Upgrade => ({
+  name: `both are upgraded ${seconds} s after the home Region is lost`,
+  release,
+  old: ['home', 'target'],
+  play: async (stage, upgrade) => {
+    loseHome(stage);
+    await stage.advance(seconds * 1000);
+    for (const region of stage.regions) upgrade(region);
+    await promoted(stage);
+  },
+});
+
+const switchOverWithoutLoss = (release: Release): Upgrade[] =>
+  inEitherRegion((old) => ({
+    name: `a switchover while the ${old} Region runs the release`,
+    release,
+    play: async (stage) => {
+      // With timestamps in the stream, a Region that runs 0.1.0 cannot prove that nothing was lost.
+      if (isBefore(release, '0.2.0')) stage.caches.behaviour.timestamps = false;
+      await stage.people.start(stage.preferred, { mode: 'switchover' });
+      // The target Region sends the page, and older releases have their own wording.
+      const hasOldWording = old === 'target' && isBefore(release, '0.6.0');
+      const lossless = hasOldWording ? 'No acknowledged write was lost.' : 'No acknowledged writes were lost.';
+      await untilPaged(stage, lossless, 5 * minute);
+    },
+  }));
+
+const failOverWithoutPath = (release: Release): Upgrade => ({
+  name: 'without a path, the home Region runs the release: it makes the test write, and is lost',
+  release,
+  old: ['home'],
+  shape: 'default',
+  play: async (stage) => {
+    stage.caches.kill(stage.primary);
+    await untilApprovalRequested(stage);
+    await untilPaged(stage, 'test writes from within us-east-1 are failing', minute);
+    await stage.people.approve(stage.preferred, 'ann');
+    await promoted(stage);
+    stage.caches.restart(stage.primary);
+  },
+});
+
+const approveOnce = (release: Release): Upgrade => ({
+  name: 'both are upgraded while approval is pending: the approval counts',
+  release,
+  old: ['home', 'target'],
+  play: approveAfterUpgrade(1),
+});
+
+/** Stories about something that only one release does or lacks. */
+const particular: readonly Upgrade[] = [
   {
     name: 'the upgrade turns ecsServices on, after a move that operators handled manually: only the next move restarts',
     old: ['home', 'target'],
-    release: lastRelease,
+    release: '0.4.0',
     shape: 'plain',
     ecsServices: true,
     promotions: 2,
@@ -100,51 +236,10 @@ const upgrades: readonly Upgrade[] = [
       expectRestarts(1);
     },
   },
-  ...(['home', 'target'] as const).map(
-    (old): Upgrade => ({
-      name: `each Region restores a backup from the other, while the ${old} Region runs the last release`,
-      old: [old],
-      release: lastRelease,
-      shape: 'cache-both-ways',
-      promotions: 0,
-      play: async (stage) => {
-        const [home, away] = ['us-east-1', 'us-west-2'];
-        for (const [from, to] of [
-          [home, away],
-          [away, home],
-        ] as const) {
-          await stage.caches.write(from, from);
-          await runFor(stage, [from, 'backup'], { accept: true });
-          await stage.people.deleteCluster(from);
-          await stage.advance(6 * minute);
-          await runFor(stage, [to, 'restore']);
-          if (stage.see.published(from)?.primaryRegion !== to || !stage.see.holds(to, from))
-            throw new Error(`clients did not get the data of ${from} in ${to}`);
-        }
-      },
-    }),
-  ),
-  ...(['home', 'target'] as const).map(
-    (old): Upgrade => ({
-      name: `a failover and a failback while the ${old} Region runs the fourth release: only a move after the upgrade is dated`,
-      old: [old],
-      release: fourthRelease,
-      promotions: 3,
-      play: async (stage, upgrade) => {
-        loseHome(stage);
-        await untilKey(stage, { region: stage.preferred, value: '2 us-west-2', within: 15 * minute });
-        stage.network.heal(stage.primary);
-        const back = await switchOver(stage, stage.primary);
-        for (const region of stage.regions) upgrade(region);
-        const next = await switchOver(stage, stage.preferred);
-        if (back !== 4 || next < 1_000_000) throw new Error(`the counters were ${back} and ${next}`);
-      },
-    }),
-  ),
   {
-    name: 'a spare is not used until the other Region, which runs the last release, is upgraded',
+    name: 'a spare is not used until the other Region is upgraded',
     old: ['target'],
-    release: lastRelease,
+    release: '0.4.0',
     shape: 'spares',
     promotions: 0,
     play: async (stage, upgrade) => {
@@ -156,141 +251,69 @@ const upgrades: readonly Upgrade[] = [
       if (stage.see.record()?.includes('catalog-use1-b'))
         throw new Error('clients got a spare that one Region does not support');
       upgrade(away);
-      for (const each of ['WatchCaches', 'TouchCache']) stage.functions.kill(away, each);
       await runFor(stage, [home, 'restore']);
       if (!isOnSpare()) throw new Error('the other Region did not follow to the spare');
       stage.caches.restart({ region: home, id: 'catalog-use1' });
     },
   },
-  {
-    name: 'the home Region runs the first release, and is lost',
-    old: ['home'],
-    release: firstRelease,
-    play: async (stage) => {
-      loseHome(stage);
-      await promoted(stage);
-    },
-  },
-  {
-    name: 'the Region that takes over runs the first release, and is upgraded after it',
-    old: ['target'],
-    release: firstRelease,
+  ...inEitherRegion((old) => ({
+    name: `the key is not created until the ${old} Region is upgraded`,
+    release: '0.2.0',
     play: async (stage, upgrade) => {
-      loseHome(stage);
+      const expectKey = (value: string | undefined): void => {
+        const found = stage.regions.map(stage.see.announced);
+        if (found.some((each) => each !== value)) throw new Error(`the keys contain ${found}, not ${value}`);
+      };
+      expectKey(undefined);
+      await stage.people.start(stage.preferred, { mode: 'switchover' });
       await promoted(stage);
-      upgrade(stage.preferred);
+      await stage.advance(3 * minute);
+      expectKey(undefined);
+      for (const region of stage.regions) upgrade(region);
+      await stage.advance(minute);
+      expectKey('2 us-west-2');
     },
-  },
-  ...(['home', 'target'] as const).map(
-    (old): Upgrade => ({
-      name: `with a takeover, the home Region is lost, and the ${old} Region runs the release`,
-      old: [old],
-      takeover: true,
-      play: async (stage) => {
-        loseHome(stage);
-        await promoted(stage);
-        await stage.advance(minute);
-        if (stage.flag.isRaised() !== (old === 'home'))
-          throw new Error('only an upgraded takeover Region raises the flag');
-      },
-    }),
-  ),
-  ...(['home', 'target'] as const).map(
-    (old): Upgrade => ({
-      name: `the home Region is lost and recovers before the API reports the roles; the ${old} Region runs the third release`,
-      old: [old],
-      release: thirdRelease,
-      play: async (stage) => {
-        stage.elasticache.delays.promotionVisible = 4 * minute;
-        loseHome(stage);
-        await stage.advance(2 * minute);
-        stage.network.heal(stage.primary);
-        await promoted(stage);
-      },
-    }),
-  ),
-  ...(['home', 'target'] as const).map(
-    (old): Upgrade => ({
-      name: `the key is not created until the ${old} Region, which runs the third release, is upgraded`,
-      old: [old],
-      release: thirdRelease,
-      play: async (stage, upgrade) => {
-        const expectKey = (value: string | undefined): void => {
-          const found = stage.regions.map(stage.see.announced);
-          if (found.some((each) => each !== value)) throw new Error(`the keys contain ${found}, not ${value}`);
-        };
-        expectKey(undefined);
-        await stage.people.start(stage.preferred, { mode: 'switchover' });
-        await promoted(stage);
-        await stage.advance(3 * minute);
-        expectKey(undefined);
-        for (const region of stage.regions) upgrade(region);
-        await stage.advance(minute);
-        expectKey('2 us-west-2');
-      },
-    }),
-  ),
-  ...[5, 20, 40].map(
-    (seconds, index): Upgrade => ({
-      name: `both are upgraded ${seconds} s after the home Region is lost`,
-      old: ['home', 'target'],
-      ...(index === 1 && { release: firstRelease }),
-      play: async (stage, upgrade) => {
-        loseHome(stage);
-        await stage.advance(seconds * 1000);
-        for (const region of stage.regions) upgrade(region);
-        await promoted(stage);
-      },
-    }),
-  ),
-  ...(['home', 'target'] as const).map(
-    (old): Upgrade => ({
-      name: `a switchover while the ${old} Region runs the release`,
-      old: [old],
-      play: async (stage) => {
-        // With timestamps in the stream, only two Regions of this version can prove that nothing was lost.
-        stage.caches.behaviour.timestamps = false;
-        await stage.people.start(stage.preferred, { mode: 'switchover' });
-        // The target Region sends the page, and the release has its own wording.
-        const lossless = old === 'target' ? 'No acknowledged write was lost.' : 'No acknowledged writes were lost.';
-        await untilPaged(stage, lossless, 5 * minute);
-      },
-    }),
-  ),
-  {
-    name: 'without a path, the home Region runs the release: it makes the test write, and is lost',
-    old: ['home'],
-    shape: 'default',
-    play: async (stage) => {
-      stage.caches.kill(stage.primary);
-      await untilApprovalRequested(stage);
-      await untilPaged(stage, 'test writes from within us-east-1 are failing', minute);
-      await stage.people.approve(stage.preferred, 'ann');
-      await promoted(stage);
-      stage.caches.restart(stage.primary);
-    },
-  },
-  {
-    name: 'both are upgraded from the first release while approval is pending: the approval counts',
-    old: ['home', 'target'],
-    release: firstRelease,
-    play: approveAfterUpgrade(1),
-  },
+  })),
   {
     // The release did not store an address for the test write, so the approved run lacks a confirmation and is held.
     name: 'both are upgraded while approval is pending: approval is requested again',
+    release: '0.1.0',
     old: ['home', 'target'],
     play: approveAfterUpgrade(2),
   },
 ];
 
-/** The functions in a member Region without backups or game days. The first release has only these and the witness. */
-const restarted = [...(await releasedHandlers(firstRelease)).keys()].filter((name) => name !== 'Witness');
+/** Each general story runs against the newest release, and against an earlier one that differs in what it does. */
+const upgrades: Readonly<Record<string, readonly Upgrade[]>> = {
+  quick: [...restoreBothWays(newestRelease), ...failOverAndBack(newestRelease)],
+  newest: [
+    ...failOver(newestRelease),
+    ...takeOver(newestRelease),
+    ...recoverEarly(newestRelease),
+    ...[5, 20, 40].map((seconds) => upgradeInOutage(newestRelease, seconds)),
+    ...switchOverWithoutLoss(newestRelease),
+    failOverWithoutPath(newestRelease),
+    approveOnce(newestRelease),
+  ],
+  earlier: [
+    ...restoreBothWays('0.4.0'),
+    ...failOver('0.1.0-early'),
+    ...failOverAndBack('0.3.0'),
+    ...takeOver('0.1.0'),
+    ...recoverEarly('0.2.0'),
+    upgradeInOutage('0.1.0', 5),
+    upgradeInOutage('0.1.0-early', 20),
+    upgradeInOutage('0.1.0', 40),
+    ...switchOverWithoutLoss('0.1.0'),
+    failOverWithoutPath('0.1.0'),
+    approveOnce('0.1.0-early'),
+    ...particular,
+  ],
+};
 
-const runUpgrade = async (
-  code: ReadonlyMap<string, Code>,
-  { name, old, play, takeover, ecsServices, shape = 'two', promotions = 1 }: Upgrade,
-): Promise<readonly string[]> => {
+const runUpgrade = async (upgrade: Upgrade): Promise<readonly string[]> => {
+  const { name, release, old, play, takeover, ecsServices, shape = 'two', promotions = 1 } = upgrade;
+  const code = await loadRelease(release);
   const upgraded = new Set<string>();
   const scenario: Scenario = {
     name,
@@ -302,7 +325,7 @@ const runUpgrade = async (
     play: (stage) =>
       play(stage, (region) => {
         upgraded.add(region);
-        for (const each of [...restarted, ...(ecsServices ? ['Restart'] : [])]) stage.functions.kill(region, each);
+        stage.functions.redeploy(region);
       }),
   };
   const isOld = (region: string): boolean =>
@@ -319,22 +342,24 @@ const runUpgrade = async (
     ...(made === promotions ? [] : [`${made} promotions`]),
     ...refused.map(({ name: each, region, detail }) => `${each} in ${region}: ${detail?.error}`),
     ...run.differences.filter(
-      (each) => !['us-east-1', 'us-west-2'].some((region) => isOld(region) && isExpectedGap(each, region)),
+      (each) => !['us-east-1', 'us-west-2'].some((region) => isOld(region) && isExpectedGap(each, { release, region })),
     ),
   ];
 };
 
-/** The key is not created while any Region runs a release, and that Region does not write `url` or `address`. */
-const isExpectedGap = (difference: string, region: string): boolean =>
-  new RegExp(`^the key .* nothing$|/(url|address) in ${region} contains nothing,`).test(difference);
+/** Whether a difference is due to something that the release in a Region does not write yet. */
+const isExpectedGap = (difference: string, { release, region }: { release: Release; region: string }): boolean =>
+  // No Region creates the key while one of them does not support it.
+  (isBefore(release, '0.3.0') && /^the key .* nothing$/.test(difference)) ||
+  (isBefore(release, '0.6.0') && new RegExp(`/(url|address) in ${region} contains nothing,`).test(difference));
 
-/** A release has no `Restart`, but runs under the templates of this version. */
-const notDeployed: Code = { inWorld: () => async () => ({}) };
+/** Releases before 0.5.0 have no `Restart`, but run under the templates of this version. */
+const loadRelease = async (release: Release): Promise<ReadonlyMap<string, Code>> => {
+  const handlers = await releasedHandlers(release);
+  const notDeployed: Code = { inWorld: () => async () => ({}) };
+  return isBefore(release, '0.5.0') ? new Map([...handlers, ['Restart', notDeployed]]) : handlers;
+};
 
-const [from] = process.argv.slice(2);
-const isChosen = ({ release }: Upgrade): boolean => !from || from === (release === lastRelease ? 'last' : 'earlier');
-
-for (const upgrade of upgrades.filter(isChosen)) {
-  const code = new Map([...(await releasedHandlers(upgrade.release)), ['Restart', notDeployed]]);
-  console.log(JSON.stringify({ name: upgrade.name, problems: await runUpgrade(code, upgrade) }));
-}
+const [group] = process.argv.slice(2);
+for (const upgrade of group ? (upgrades[group] ?? []) : Object.values(upgrades).flat())
+  console.log(JSON.stringify({ name: `${upgrade.release}: ${upgrade.name}`, problems: await runUpgrade(upgrade) }));

@@ -1,16 +1,17 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from '@jest/globals';
 import { execArgv } from '../simulation/campaign/processes.ts';
-import { firstRelease } from './released.ts';
+import { releases } from './released.ts';
 
 /** A shallow clone does not contain the releases. */
-const hasRelease = spawnSync('git', ['cat-file', '-e', `${firstRelease}^{commit}`]).status === 0;
+const oldest = releases['0.1.0-early'];
+const hasRelease = spawnSync('git', ['cat-file', '-e', `${oldest}^{commit}`]).status === 0;
 export const withRelease = hasRelease ? test : test.skip;
-export const skipped = hasRelease ? '' : ` (skipped: ${firstRelease} is not in the history here)`;
+export const skipped = hasRelease ? '' : ` (skipped: ${oldest} is not in the history here)`;
 
-/** Runs the upgrades from the last release or from the earlier releases, and expects no problems. */
-export const expectUpgrades = (from: 'last' | 'earlier', count: number): void => {
-  const args = [...execArgv, 'test/upgrade/play.ts', from];
+/** Runs a group of the stories in play.ts, and expects no problems. */
+export const expectUpgrades = (group: 'quick' | 'newest' | 'earlier', count: number): void => {
+  const args = [...execArgv, 'test/upgrade/play.ts', group];
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect(stderr).toBe('');
   const results = stdout

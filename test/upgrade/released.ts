@@ -6,29 +6,37 @@ import type { Config } from '../../functions/contract/config.ts';
 import { temporaryAssembly } from '../../infra/synthesise.ts';
 import { type Code, loadHandlers } from '../simulation/functions/handlers.ts';
 
-/** Later versions must be able to read what a release stored, and must work alongside Regions that still run it. */
-export const lastRelease = 'c108f51f';
+/**
+ * The commit of each release, oldest first. Later versions must be able to read what a release stored, and must work
+ * alongside Regions that still run it. Add a release here before you raise the version past it.
+ */
+export const releases = {
+  /** An early build of 0.1.0, which does not support switchovers. */
+  '0.1.0-early': 'b4ee79d',
+  /** Does not store addresses or support `dns.takeover`. */
+  '0.1.0': '3bc082e',
+  /** Does not have the key that identifies the primary. */
+  '0.2.0': '644b9caf',
+  /** Does not date its moves. */
+  '0.3.0': 'ddfd381b',
+  /** Does not support spares, serverless caches or `ecsServices`. */
+  '0.4.0': 'c108f51f',
+  /** Does not support empty restores, and does not publish `url` or `address`. */
+  '0.5.0': '5c0a4a8d',
+  /** Uses wildcards in every large unnamed stack, even with `compact`. */
+  '0.6.0': 'c6d9ecbf',
+  /** Does not tell other Regions which incidents are open. */
+  '0.7.0': 'c80d5e12',
+} as const;
+export type Release = keyof typeof releases;
 
-/** Does not tell other Regions which incidents are open. */
-export const eighthRelease = 'c80d5e12';
+export const versions = Object.keys(releases) as readonly Release[];
 
-/** Uses wildcards in every large unnamed stack, even with `compact`. */
-export const seventhRelease = 'c6d9ecbf';
+/** Use this unless a test is about something that only a particular release does or lacks. */
+export const newestRelease = versions.at(-1) as Release;
 
-/** Does not support empty restores. */
-export const sixthRelease = '5c0a4a8d';
-
-/** Does not date its moves. */
-export const fourthRelease = 'ddfd381b';
-
-/** Does not have the key that identifies the primary. */
-export const thirdRelease = '644b9caf';
-
-/** Does not store addresses or support `dns.takeover`. */
-export const secondRelease = '3bc082e';
-
-/** Does not support switchovers. */
-export const firstRelease = 'b4ee79d';
+export const isBefore = (release: Release, other: Release): boolean =>
+  versions.indexOf(release) < versions.indexOf(other);
 
 const root = join(import.meta.dirname, '../..');
 
@@ -36,27 +44,30 @@ const root = join(import.meta.dirname, '../..');
  * Extracts a release's `functions/` folder from the repository's history. Throws if the release is missing, as in a
  * shallow clone.
  */
-export const releasedFunctions = (release: string): URL => {
-  const directory = join(root, '.sandbox/released', release);
+export const releasedFunctions = (release: Release): URL => {
+  const directory = join(root, '.sandbox/released', releases[release]);
   if (!existsSync(join(directory, 'functions'))) {
     mkdirSync(directory, { recursive: true });
-    const archive = execFileSync('git', ['archive', release, 'functions'], { cwd: root, maxBuffer: 2 ** 27 });
+    const archive = execFileSync('git', ['archive', releases[release], 'functions'], { cwd: root, maxBuffer: 2 ** 27 });
     execFileSync('tar', ['-x', '-C', directory], { input: archive });
   }
   return pathToFileURL(`${directory}/functions/`);
 };
 
-export const releasedHandlers = (release = secondRelease): Promise<ReadonlyMap<string, Code>> =>
+export const releasedHandlers = (release: Release): Promise<ReadonlyMap<string, Code>> =>
   loadHandlers(new URL('handlers/', releasedFunctions(release)));
 
 /** Extracts all of a release's files. They run with the currently installed packages. */
-export const releasedCheckout = (release: string): string => {
-  const directory = join(root, '.sandbox/released', `${release}-checkout`);
+export const releasedCheckout = (release: Release): string => {
+  const directory = join(root, '.sandbox/released', `${releases[release]}-checkout`);
   if (existsSync(directory)) return directory;
   mkdirSync(dirname(directory), { recursive: true });
   // Test files run in parallel and must never see a partial checkout.
   const fresh = mkdtempSync(`${directory}-`);
-  const archive = execFileSync('git', ['archive', release, '--', ':!test'], { cwd: root, maxBuffer: 2 ** 27 });
+  const archive = execFileSync('git', ['archive', releases[release], '--', ':!test'], {
+    cwd: root,
+    maxBuffer: 2 ** 27,
+  });
   execFileSync('tar', ['-x', '-C', fresh], { input: archive });
   try {
     renameSync(fresh, directory);
@@ -68,7 +79,7 @@ export const releasedCheckout = (release: string): string => {
 };
 
 /** The cloud assembly that a release synthesises, with its own templates and bundles. */
-export const releasedAssembly = (release: string, config: Config): string => {
+export const releasedAssembly = (release: Release, config: Config): string => {
   const assembly = temporaryAssembly();
   const synthesiser = join(releasedCheckout(release), 'sandbox/world/synthesiser.ts');
   execFileSync(process.execPath, [synthesiser, assembly], { input: JSON.stringify(config) });

@@ -7,7 +7,7 @@ import { away, saying, told } from '../simulation/with-gdf.ts';
 import { backUpAll } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
 import { skipped, withRelease } from './played.ts';
-import { releasedFunctions, releasedHandlers, seventhRelease } from './released.ts';
+import { releasedFunctions, releasedHandlers } from './released.ts';
 
 const steps = ['OpenRestore', 'CreateCluster', 'CheckCluster', 'WarmUp', 'PublishCache', 'CloseRestore'];
 
@@ -22,9 +22,9 @@ const readOutputs = (stage: Stage): Promise<unknown[]> =>
 withRelease.each([
   ['an upgrade', true, false],
   ['a downgrade', false, true],
-  [`a time in which the Regions run ${seventhRelease}`, true, true],
+  ['a time in which the Regions run 0.6.0', true, true],
 ])(`restores finish, and gdf prints each note once, during %s${skipped}`, async (_, startsOld, endsOld) => {
-  const code = await releasedHandlers(seventhRelease);
+  const code = await releasedHandlers('0.6.0');
   let isOld = startsOld;
   const story: Parameters<typeof told>[1] = async (stage, gdf) => {
     await backUpAll(stage, gdf);
@@ -44,8 +44,8 @@ withRelease.each([
   await told('caches', story, () => (isOld ? code : undefined));
 });
 
-withRelease(`the gdf of ${seventhRelease} reads the same report that this gdf prints as JSON${skipped}`, async () => {
-  const load = (file: string) => import(new URL(`contract/${file}`, releasedFunctions(seventhRelease)).href);
+withRelease(`the gdf of 0.6.0 reads the same report that this gdf prints as JSON${skipped}`, async () => {
+  const load = (file: string) => import(new URL(`contract/${file}`, releasedFunctions('0.6.0')).href);
   const [{ RestoreReport }, { parseLenient }] = await Promise.all([load('restore.ts'), load('lenient-parse.ts')]);
   await told('caches', async (stage, gdf) => {
     await backUpAll(stage, gdf);

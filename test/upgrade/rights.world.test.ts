@@ -9,7 +9,7 @@ import { configOf } from '../simulation/assembly/shapes.ts';
 import { targetsForTest } from '../support/deploy-targets.ts';
 import { manyDatastores } from '../support/many-datastores.ts';
 import { skipped, withRelease } from './played.ts';
-import { releasedAssembly, seventhRelease, sixthRelease } from './released.ts';
+import { releasedAssembly } from './released.ts';
 import { LiveStack } from './stack-update.ts';
 
 /* Checks what the roles allow after each operation in a simulated stack update. No functions run. */
@@ -24,7 +24,7 @@ const large = {
 const config = withService(large, 'catalog');
 
 const synthesise = async () => ({
-  release: releasedAssembly(sixthRelease, config),
+  release: releasedAssembly('0.5.0', config),
   plain: await getCloudAssembly(config),
   compact: await getCloudAssembly({ ...config, compact: true }),
 });
@@ -52,7 +52,7 @@ withRelease(
   `no function lacks a permission while an upgrade replaces wildcards with longer lists${skipped}`,
   async () => {
     const listed = { ...manyDatastores(11, { nameLength: 14, plainParameters: true }), compact: true };
-    const [from, to] = [releasedAssembly(seventhRelease, listed), await getCloudAssembly(listed)];
+    const [from, to] = [releasedAssembly('0.6.0', listed), await getCloudAssembly(listed)];
     for (const reversed of [false, true]) expect(await findPermissionGaps(from, { to, reversed })).toEqual([]);
   },
 );

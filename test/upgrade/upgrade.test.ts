@@ -3,14 +3,14 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import { manifest, ofServerless } from '../functions/backups/a-backup.ts';
 import { away, home, saying, told } from '../simulation/with-gdf.ts';
 import { expectUpgrades, skipped, withRelease } from './played.ts';
-import { lastRelease, releasedFunctions, releasedHandlers, secondRelease, sixthRelease } from './released.ts';
+import { newestRelease, releasedFunctions, releasedHandlers } from './released.ts';
 
 withRelease(
-  `Regions are upgraded from the last release one at a time: each move happens once, and everything converges${skipped}`,
-  () => expectUpgrades('last', 4),
+  `Regions are upgraded from ${newestRelease} one at a time: each move happens once, and everything converges${skipped}`,
+  () => expectUpgrades('quick', 4),
 );
 
-withRelease.each([secondRelease, lastRelease])(
+withRelease.each(['0.1.0', '0.4.0'] as const)(
   `%s reads no manifest of a serverless cache${skipped}`,
   async (release) => {
     const { Manifest } = await import(new URL('contract/manifest.ts', releasedFunctions(release)).href);
@@ -19,8 +19,8 @@ withRelease.each([secondRelease, lastRelease])(
   },
 );
 
-withRelease(`with ${sixthRelease}, no restore recovers data that an empty one discarded${skipped}`, async () => {
-  const code = await releasedHandlers(sixthRelease);
+withRelease(`with 0.5.0, no restore recovers data that an empty one discarded${skipped}`, async () => {
+  const code = await releasedHandlers('0.5.0');
   const story: Parameters<typeof told>[1] = async (stage, gdf) => {
     stage.caches.store(home, 300, { prefix: 'job' });
     await stage.advance(minuteMs);

@@ -10,7 +10,7 @@ import type { Deployer } from './deployer.ts';
 const [home, away] = ['us-east-1', 'us-west-2'];
 const { backupBucket, codeBucket, copyBucket, flagBucket } = deploymentNames(demo);
 const { backups: _backups, ...withoutBackups } = demo;
-const lastReleaseWithoutDeploy = 'c6d9ecbf';
+const lastReleaseWithoutDeploy = '0.6.0';
 
 // No function runs in the emulator, so the checks cannot pass.
 const deploy = 'deploy --yes --skip-checks';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { formatBody, toHcl } from '../../../cli/setup/export/terraform/hcl.ts';
 import demo from '../../../failover.config.ts';
 import type { Config } from '../../../functions/contract/config.ts';
-import { releasedCheckout, sixthRelease } from '../../upgrade/released.ts';
+import { releasedCheckout } from '../../upgrade/released.ts';
 import type { Deployer } from '../deploy/deployer.ts';
 import { apply, applyUntilEmpty, expectRejected, plan, writeRoot } from '../root-module.ts';
 import type { Story } from '../stories.ts';
@@ -125,7 +125,7 @@ export const withVariables: Story<Deployer> = {
     await user.gdf('deploy --yes --skip-checks', { status: 2, prints: /Terraform/ });
   },
   "without variables, it has the same resources as the last release's module": async (user) => {
-    await user.gdf('export --to failover', { program: path.join(releasedCheckout(sixthRelease), 'cli/main.ts') });
+    await user.gdf('export --to failover', { program: path.join(releasedCheckout('0.5.0'), 'cli/main.ts') });
     assert.deepEqual(
       (await plan(user)).filter((change) => change !== 'update aws_s3_object'),
       codeUpdate,
