@@ -102,11 +102,17 @@ test('after the Region and Route 53 go down, there is one promotion, and clients
   await eventually(() => clients.all.some(hasMoved));
 });
 
-/** A `Reconcile` pass that continues for up to 45 s, until the old Region recovers. */
+/** A `Reconcile` pass that triggers the old Region as soon as it recovers, and keeps polling for 45 s in any case. */
 let waitingPass: Promise<string>;
+let pollingEndsAt = 0;
+
+/** Advances the clock only while no other function runs, because that function would miss its deadline. */
+const skipPolling = () =>
+  eventually(() => world.lambda.listRunning().length <= 1 && world.advance(Math.max(0, pollingEndsAt - world.clock.now())));
 
 test('once Route 53 responds, the DNS record is updated and DNS clients can write again', async () => {
   world.network.setRoute53('up');
+  pollingEndsAt = world.clock.now() + 45_000;
   waitingPass = reconcile(world, west);
   await eventually(() => expect(record()).toMatchObject([{ data: published(world, west)?.primary }]));
   await eventually(() => clients.all.every(hasMoved));
@@ -116,6 +122,8 @@ test('when the old Region recovers, it replicates from the new primary, no later
   const seen = watch(world);
   const healedAt = Date.now();
   world.heal(east);
+  await Promise.race([waitingPass, eventually(() => published(world, east)?.primaryRegion === west)]);
+  await skipPolling();
   await waitingPass;
   await world.drained();
   await reconcile(world, east);
