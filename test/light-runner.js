@@ -1,6 +1,6 @@
 /** Adds two things that Jest's own runner has and jest-light-runner lacks: the module `@jest/globals`, and a timeout. */
-import { registerHooks } from 'node:module';
-import { clearTimeout, setTimeout } from 'node:timers';
+import { flushCompileCache, registerHooks } from 'node:module';
+import { clearTimeout, setInterval, setTimeout } from 'node:timers';
 import { addEventHandler } from 'jest-circus';
 
 const names = 'afterAll, afterEach, beforeAll, beforeEach, describe, expect, jest, test';
@@ -24,3 +24,7 @@ addEventHandler(({ name }, { currentDescribeBlock: { children, hooks } }) => {
   const added = { add_test: children, add_hook: hooks }[name]?.at(-1);
   if (added?.fn) added.fn = withTimeout(added.fn);
 });
+
+// Node writes its compile cache only when a process exits, and the workers live until the end of the run. Without this,
+// each worker would strip the types from the same files, and compile them, again.
+setInterval(flushCompileCache, 1000).unref();
