@@ -108,7 +108,9 @@ let pollingEndsAt = 0;
 
 /** Advances the clock only while no other function runs, because that function would miss its deadline. */
 const skipPolling = () =>
-  eventually(() => world.lambda.listRunning().length <= 1 && world.advance(Math.max(0, pollingEndsAt - world.clock.now())));
+  eventually(
+    () => world.lambda.listRunning().length <= 1 && world.advance(Math.max(0, pollingEndsAt - world.clock.now())),
+  );
 
 test('once Route 53 responds, the DNS record is updated and DNS clients can write again', async () => {
   world.network.setRoute53('up');
