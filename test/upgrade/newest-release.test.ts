@@ -1,7 +1,3 @@
-import { expectUpgrades, skipped, withRelease } from './played.ts';
-import { newestRelease } from './released.ts';
+import { testUpgrades, upgrades } from './play.ts';
 
-withRelease(
-  `Regions are upgraded from ${newestRelease}, even during an outage: each move happens once, and everything converges${skipped}`,
-  () => expectUpgrades('newest', 13),
-);
+testUpgrades(upgrades.newest);

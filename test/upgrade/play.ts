@@ -1,7 +1,5 @@
-/**
- * Simulates outages while some Regions still run a release and others run this version. Prints a JSON line with each
- * outage's name and problems. The argument `quick`, `newest` or `earlier` selects a group of `upgrades`.
- */
+/** Simulates outages and moves while some Regions still run a release and others run this version. */
+import { expect } from '@jest/globals';
 import {
   epochIn,
   untilApprovalRequested,
@@ -14,6 +12,7 @@ import type { Code } from '../simulation/functions/handlers.ts';
 import { simulateRun } from '../simulation.ts';
 import type { Scenario, Shape, Stage } from '../stage/stage.ts';
 import { promotionsOf } from '../stage/verdict.ts';
+import { skipped, withRelease } from './played.ts';
 import { isBefore, newestRelease, type Release, releasedHandlers } from './released.ts';
 
 const minute = 60_000;
@@ -26,7 +25,7 @@ interface Upgrade {
   readonly old: readonly Member[];
   readonly release: Release;
   readonly takeover?: true;
-  /** The upgrade turns the setting on. Until then, `Restart` does nothing. */
+  /** For a release without `Restart`, the upgrade turns the setting on. */
   readonly ecsServices?: true;
   /** @default 1 */
   readonly promotions?: number;
@@ -73,6 +72,11 @@ const runFor = async (
 ): Promise<void> => {
   await stage.people.start(region, { datastore: undefined, cache: 'catalog', ...more }, { workflow });
   await stage.advance(7 * minute);
+};
+
+const expectRestarts = ({ regions, ecs }: Stage, count: number): void => {
+  const counts = regions.map((region) => ecs.restarts(region).length);
+  if (counts.some((each) => each !== count)) throw new Error(`the Regions made ${counts} restarts, not ${count}`);
 };
 
 /** One story for each member Region that can be the one that still runs the release. */
@@ -209,6 +213,25 @@ const approveOnce = (release: Release): Upgrade => ({
   play: approveAfterUpgrade(1),
 });
 
+const restartServices = (release: Release): Upgrade[] =>
+  inEitherRegion((old) => ({
+    name: `each move restarts the services once, and the upgrade of the ${old} Region does not restart them`,
+    release,
+    ecsServices: true,
+    promotions: 2,
+    play: async (stage, upgrade) => {
+      await switchOver(stage, stage.preferred);
+      await stage.advance(3 * minute);
+      expectRestarts(stage, 1);
+      for (const region of stage.regions) upgrade(region);
+      await stage.advance(3 * minute);
+      expectRestarts(stage, 1);
+      await switchOver(stage, stage.primary);
+      await stage.advance(3 * minute);
+      expectRestarts(stage, 2);
+    },
+  }));
+
 /** Stories about something that only one release does or lacks. */
 const particular: readonly Upgrade[] = [
   {
@@ -220,20 +243,16 @@ const particular: readonly Upgrade[] = [
     promotions: 2,
     play: async (stage, upgrade) => {
       const { regions, ecs, people } = stage;
-      const expectRestarts = (count: number): void => {
-        const counts = regions.map((region) => ecs.restarts(region).length);
-        if (counts.some((each) => each !== count)) throw new Error(`the Regions made ${counts} restarts, not ${count}`);
-      };
       await people.start(stage.preferred, { mode: 'switchover' });
       await stage.advance(3 * minute);
       for (const region of regions) ecs.killTasks(ecs.web(region));
       for (const region of regions) upgrade(region);
       await stage.advance(3 * minute);
       await untilSettled(stage);
-      expectRestarts(0);
+      expectRestarts(stage, 0);
       await people.start(stage.primary, { mode: 'switchover' });
       await stage.advance(3 * minute);
-      expectRestarts(1);
+      expectRestarts(stage, 1);
     },
   },
   {
@@ -283,8 +302,8 @@ const particular: readonly Upgrade[] = [
   },
 ];
 
-/** Each general story runs against the newest release, and against an earlier one that differs in what it does. */
-const upgrades: Readonly<Record<string, readonly Upgrade[]>> = {
+/** Every general story runs against the newest release. Most also run against an earlier one that behaves differently. */
+export const upgrades: Readonly<Record<'quick' | 'newest' | 'earlier', readonly Upgrade[]>> = {
   quick: [...restoreBothWays(newestRelease), ...failOverAndBack(newestRelease)],
   newest: [
     ...failOver(newestRelease),
@@ -292,6 +311,7 @@ const upgrades: Readonly<Record<string, readonly Upgrade[]>> = {
     ...recoverEarly(newestRelease),
     ...[5, 20, 40].map((seconds) => upgradeInOutage(newestRelease, seconds)),
     ...switchOverWithoutLoss(newestRelease),
+    ...restartServices(newestRelease),
     failOverWithoutPath(newestRelease),
     approveOnce(newestRelease),
   ],
@@ -360,6 +380,8 @@ const loadRelease = async (release: Release): Promise<ReadonlyMap<string, Code>>
   return isBefore(release, '0.5.0') ? new Map([...handlers, ['Restart', notDeployed]]) : handlers;
 };
 
-const [group] = process.argv.slice(2);
-for (const upgrade of group ? (upgrades[group] ?? []) : Object.values(upgrades).flat())
-  console.log(JSON.stringify({ name: `${upgrade.release}: ${upgrade.name}`, problems: await runUpgrade(upgrade) }));
+/** Registers a test for each story. It fails unless each move happens once, and everything converges. */
+export const testUpgrades = (stories: readonly Upgrade[]): void => {
+  for (const story of stories)
+    withRelease(`${story.release}: ${story.name}${skipped}`, async () => expect(await runUpgrade(story)).toEqual([]));
+};

@@ -40,31 +40,14 @@ export const isBefore = (release: Release, other: Release): boolean =>
 
 const root = join(import.meta.dirname, '../..');
 
-/**
- * Extracts a release's `functions/` folder from the repository's history. Throws if the release is missing, as in a
- * shallow clone.
- */
-export const releasedFunctions = (release: Release): URL => {
-  const directory = join(root, '.sandbox/released', releases[release]);
-  if (!existsSync(join(directory, 'functions'))) {
-    mkdirSync(directory, { recursive: true });
-    const archive = execFileSync('git', ['archive', releases[release], 'functions'], { cwd: root, maxBuffer: 2 ** 27 });
-    execFileSync('tar', ['-x', '-C', directory], { input: archive });
-  }
-  return pathToFileURL(`${directory}/functions/`);
-};
-
-export const releasedHandlers = (release: Release): Promise<ReadonlyMap<string, Code>> =>
-  loadHandlers(new URL('handlers/', releasedFunctions(release)));
-
-/** Extracts all of a release's files. They run with the currently installed packages. */
-export const releasedCheckout = (release: Release): string => {
-  const directory = join(root, '.sandbox/released', `${releases[release]}-checkout`);
+/** Extracts files from the repository's history, once. Throws if the release is missing, as in a shallow clone. */
+const extract = (release: Release, { folder, pathspec }: Record<'folder' | 'pathspec', string>): string => {
+  const directory = join(root, '.sandbox/released', `${releases[release]}-${folder}`);
   if (existsSync(directory)) return directory;
   mkdirSync(dirname(directory), { recursive: true });
   // Test files run in parallel and must never see a partial checkout.
   const fresh = mkdtempSync(`${directory}-`);
-  const archive = execFileSync('git', ['archive', releases[release], '--', ':!test'], {
+  const archive = execFileSync('git', ['archive', releases[release], '--', pathspec], {
     cwd: root,
     maxBuffer: 2 ** 27,
   });
@@ -77,6 +60,17 @@ export const releasedCheckout = (release: Release): string => {
   }
   return directory;
 };
+
+/** A release's `functions/` folder. */
+export const releasedFunctions = (release: Release): URL =>
+  pathToFileURL(`${extract(release, { folder: 'functions', pathspec: 'functions' })}/functions/`);
+
+export const releasedHandlers = (release: Release): Promise<ReadonlyMap<string, Code>> =>
+  loadHandlers(new URL('handlers/', releasedFunctions(release)));
+
+/** All of a release's files. They run with the currently installed packages. */
+export const releasedCheckout = (release: Release): string =>
+  extract(release, { folder: 'checkout', pathspec: ':!test' });
 
 /** The cloud assembly that a release synthesises, with its own templates and bundles. */
 export const releasedAssembly = (release: Release, config: Config): string => {
