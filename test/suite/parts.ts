@@ -46,6 +46,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/stranded-services.test.ts',
     'test/simulation/overview.test.ts',
     'test/simulation/restored-cluster.test.ts',
+    'test/simulation/rotation.test.ts',
     'test/simulation/run.test.ts',
     'test/simulation/security-groups.test.ts',
     'test/simulation/services-in-gdf.test.ts',
@@ -66,6 +67,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   'Further upgrades. test/upgrade/upgrade.test.ts plays a failover and a restore with the newest release.': [
     'test/upgrade/earlier-releases.test.ts',
     'test/upgrade/newest-release.test.ts',
+    'test/upgrade/restore-notes.test.ts',
   ],
   'An upgrade in place. Each synthesises the stacks of a release, and those of today in both layouts.': [
     'test/upgrade/export.world.test.ts',
@@ -76,11 +78,19 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/world/break-glass.world.test.ts',
     'test/world/break-glass-trouble.world.test.ts',
   ],
+  'Unusual cases of gdf load, the proxy and the runbook, on real servers.': [
+    'test/cli/load/failures.test.ts',
+    'test/cli/load/live-keys.test.ts',
+    'test/proxy/edges.world.test.ts',
+    'test/world/break-glass-cluster.world.test.ts',
+  ],
+  'Many invalid responses from AWS and the caches.': ['test/properties/from-services.test.ts'],
   'Keys that expire on real servers, in real time.': ['test/functions/redis/expired-backup.test.ts'],
   'Four moves of an application on real servers. Each waits for its restart in real time.': [
     'test/world/move.world.test.ts',
   ],
   'Further configurations on real servers. Each synthesises its own stacks, and starts many servers.': [
+    'test/cli/backup-tasks.world.test.ts',
     'test/cli/init.world.test.ts',
     'test/sandbox/own-configuration.world.test.ts',
     'test/world/application.world.test.ts',
@@ -101,12 +111,14 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   'Mistakes and odd accounts. Each case starts gdf or the sandbox in a new process.': [
     'test/cli/approve.test.ts',
     'test/cli/bootstrap.test.ts',
+    'test/cli/bootstrap-export.test.ts',
     'test/cli/bootstrap-guards.test.ts',
     'test/cli/init-account.test.ts',
     'test/cli/init-again.test.ts',
     'test/cli/init-backups.test.ts',
     'test/cli/init-connections.test.ts',
     'test/cli/init-groups.test.ts',
+    'test/cli/init-kinds.test.ts',
     'test/cli/init-tags.test.ts',
     'test/cli/load/command.test.ts',
     'test/cli/mistakes.test.ts',
