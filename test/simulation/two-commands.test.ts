@@ -4,7 +4,7 @@ import { Report } from '../../report/contract.ts';
 import type { Gdf, GdfOutput } from '../stage/actors/gdf.ts';
 import { backUpAll } from '../stage/nights.ts';
 import { loseHome } from './several-caches.ts';
-import { away, saying, told } from './with-gdf.ts';
+import { away, home, saying, told } from './with-gdf.ts';
 
 // A terminal would redraw the progress line, which the stage records as new lines.
 const { isTTY } = process.stderr;
@@ -62,6 +62,19 @@ test('after restores into an isolated network, status offers one cutover, and th
     const report = await readReport(gdf);
     expect(minutesOf(report)).toMatchObject({ 'AWS creating the cluster': 5, 'Until the cutover was started': 11 });
     expect(report.figures[1]).toMatchObject({ note: 'from the backup to the first failed health check' });
+  }));
+
+test('if the home Region recovers before the cutover, status first offers to delete the restored cluster', () =>
+  told('isolated', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    await gdf('gdf restore catalog');
+    expect((await gdf('gdf status')).text).not.toContain('gdf cleanup');
+    stage.network.heal(home);
+    await stage.advance(12 * minuteMs);
+    const { text } = await gdf('gdf status');
+    expect(text).toMatch(/gdf cleanup catalog-usw2\n.*--existing/s);
+    expect(await gdf('gdf cleanup catalog-usw2')).toMatchObject(saying(0, /deleted/));
   }));
 
 test('a cluster that was created before the outage adds nothing to the downtime', () =>
