@@ -62,6 +62,7 @@ test.each<Shape>(['spares', 'default'])(
       await stage.advance(6 * minuteMs);
       for (const text of [pagesOf(stage), (await gdf('gdf status')).text]) {
         expect(text).toMatch(/Clients cannot write: .*slow command/);
+        expect(text).toContain('First look for a slow command');
         expect(text).not.toMatch(/security group/);
       }
       expect((await gdf('gdf status')).text).toMatch(/First look for a slow command.*explain health-checks-time-out/);

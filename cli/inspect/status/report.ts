@@ -3,14 +3,13 @@ import { advice, gdf, print } from '../../../functions/contract/advice.ts';
 import { type Availability, isObserved } from '../../../functions/contract/availability.ts';
 import { listLaggingServices } from '../../../functions/paging/lead/groups.ts';
 import type { Headline, HeadlineInput } from '../../../functions/paging/lead/headline.ts';
-import { buildHeadline, lockoutCheck } from '../../../functions/paging/lead/headline.ts';
+import { buildHeadline, getTimeoutCheck } from '../../../functions/paging/lead/headline.ts';
 import {
   getServiceWarning,
   listRegionsWhereAll,
   listRegionsWithoutPath,
 } from '../../../functions/paging/lead/reachability.ts';
 import { isSplitFinding } from '../../../functions/restart/split-caches.ts';
-import { mayBeLockout } from '../../../functions/shared/cache-timeout.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
 import { formatOwnNotes, type Note } from '../../output/notes.ts';
 import type { Line } from '../../output/text.ts';
@@ -117,13 +116,12 @@ const listSteps = (
   ].flatMap((step) => step || []);
 };
 
-/** A cluster whose health checks time out may still have its data, so this step precedes any that abandon it. */
 export const findTimeoutStep = (clients: Pick<Availability, 'timeout'>): NextStep | undefined =>
   clients.timeout && {
     code: 'CheckTimeout',
     action: 'check',
     severity: 'outage',
-    text: mayBeLockout(clients) ? lockoutCheck : 'First look for a slow command, such as KEYS or a script.',
+    text: getTimeoutCheck(clients),
     command: advice`For the steps: ${gdf('explain health-checks-time-out')}`,
   };
 

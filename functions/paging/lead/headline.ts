@@ -153,8 +153,10 @@ const listTasks = (
   const addCheck = hostAdvice ? appendCheck : prependCheck;
   const tasks = mustCheck ? addCheck(check, allTasks) : allTasks;
   // `gdf status` and a page about several caches have steps of their own for this.
-  const needsLockoutCheck = !input.caches && !input.hasReadAllProblems && isObserved(clients) && mayBeLockout(clients);
-  const urgentTasks = needsLockoutCheck ? [...prependCheck(lockoutCheck, tasks), buildWritesHint(name)] : tasks;
+  const needsTimeoutCheck = !input.caches && !input.hasReadAllProblems && isObserved(clients) && clients.timeout;
+  const urgentTasks = needsTimeoutCheck
+    ? [...prependCheck(getTimeoutCheck(clients), tasks), buildWritesHint(name)]
+    : tasks;
   const hasRestartAdvice = allTasks.flatMap(getStatements).some(({ code }) => code === 'RestartClients');
   return { urgent: urgentTasks, later: isCutoverDone && !hasRestartAdvice ? [buildRestartClientsAdvice(cache)] : [] };
 };
@@ -184,8 +186,11 @@ const getManualCheck = (
 
 export const manualCheck = 'Check that your application can write.';
 
-export const lockoutCheck =
-  'First check the security groups and your application, and continue only if the cluster has failed.';
+/** A cluster whose health checks time out may still have its data, so this precedes any step that abandons it. */
+export const getTimeoutCheck = (clients: Pick<Availability, 'timeout'>): string =>
+  mayBeLockout(clients)
+    ? 'First check the security groups and your application, and continue only if the cluster has failed.'
+    : 'First look for a slow command, such as KEYS or a script.';
 
 const buildWritesHint = (name: string): Advice =>
   withSeverity('detail', advice`To see whether the cluster still receives writes, run: ${gdfCommand('status', name)}`);
