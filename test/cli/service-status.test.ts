@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { formatServiceLines } from '../../cli/inspect/services/service-status.ts';
 import { buildStatusReport } from '../../cli/inspect/status/report.ts';
+import type { ServiceContext } from '../../cli/inspect/status/service-steps.ts';
 import { renderLine } from '../../cli/output/text.ts';
 import { nothingToDo } from '../../functions/paging/lead/headline.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
@@ -13,7 +14,7 @@ const network = Object.fromEntries(
 );
 
 /** The only service is in us-east-1 and has no network path to the primary in us-west-2. */
-const getHeadline = (service: Partial<RegionalServiceState>, subject: { canSwitchOver?: true }) =>
+const getHeadline = (service: Partial<RegionalServiceState>, subject: Partial<ServiceContext>) =>
   buildStatusReport(
     { clients: { state: 'served', detail: 'a test write passed' }, notes: [], steps: [] },
     {
@@ -48,6 +49,17 @@ test.each<[string, Partial<RegionalServiceState>, { canSwitchOver?: true }, RegE
     expect([first, ...moreActions]).not.toContain(nothingToDo);
   },
 );
+
+test("the status does not advise starting or leaving a service that could not be checked in the cache's Region", () => {
+  const cache = { ...sessions, network, ecsServices: { [east]: [web], [west]: [web] } };
+  const services: RegionalServiceState[] = [
+    { ...web, region: west, state: 'unknown', detail: '', isSilent: true },
+    { ...web, region: east, state: 'follows', detail: '' },
+  ];
+  expect(getHeadline({}, { cache, services, canSwitchOver: true }).action).toBe(
+    'Check that your application can write, and that its tasks are running in us-west-2.',
+  );
+});
 
 test('a service that has the current endpoint but no path prevents the all-clear, but the exit status is still 0', () => {
   const groups = Object.keys(network).map((name) => ({ kind: 'parameter', name, state: 'served' }) as const);

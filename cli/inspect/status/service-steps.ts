@@ -59,7 +59,13 @@ export const adviseOnStrandedServices = (context: ServiceContext, config: Audien
 export const adviseOnMissingService = (context: ServiceContext): NextStep => {
   const { services, cache, inUse, canSwitchOver } = context;
   const idleRegions = listRegionsWhereAll(services, 'isIdle');
-  const inactiveRegions = [...listRegionsWhereAll(services, 'isSilent'), ...idleRegions];
+  const silentRegions = listRegionsWhereAll(services, 'isSilent');
+  // The cache there accepts writes, so the services may well be running.
+  if (silentRegions.some((region) => region === inUse)) {
+    const text = `Check that your application can write, and that its tasks are running in ${inUse}.`;
+    return { action: 'check', severity: 'warning', text };
+  }
+  const inactiveRegions = [...silentRegions, ...idleRegions];
   const remedy = `${idleRegions.some((region) => region === inUse) ? 'scale it up' : 'start it'} in ${inUse}`;
   const region = canSwitchOver && listRegionsWithServices(cache).find((each) => !inactiveRegions.includes(each));
   const ending = region ? advice`, or preview ${describeMoveTo(region, context)}` : '.';

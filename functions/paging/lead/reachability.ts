@@ -98,8 +98,9 @@ const describeUnavailableServices = (
   region: Region,
   { from, origin, services }: ReachabilityQuery,
 ): string | undefined => {
-  if ((origin && region === from) || listRegionsWhereAll(services, 'isSilent').includes(region))
-    return `the services in ${region} may be down along with their Region`;
+  if (origin && region === from) return `the services in ${region} may be down along with their Region`;
+  if (listRegionsWhereAll(services, 'isSilent').includes(region))
+    return `the services in ${region} could not be checked`;
   return listRegionsWhereAll(services, 'isIdle').includes(region)
     ? `the services in ${region} have no running tasks`
     : undefined;

@@ -37,7 +37,7 @@ test.each<[string, ReachabilityConfig, Partial<ReachabilityQuery>]>([
     { from: east, origin: 'silent' },
   ],
   [
-    'the services in us-east-1 may be down along with their Region, and the services in us-west-2 have no running tasks',
+    'the services in us-east-1 could not be checked, and the services in us-west-2 have no running tasks',
     listing([east, west], true),
     { services: [silent, idle] },
   ],
