@@ -324,6 +324,7 @@ const readPageInputs = async (
     ...(await readRunningOrStoppedRestore(ports.restores, { name, regions })),
     used: inUse.region === localRegion ? read(inUse).view : undefined,
     unused: valueOrUndefined(view),
+    // These worlds have no bucket, so the real page could not read the backup either.
     backup: world.lacks === 'a backup' ? answered(undefined) : failed('dark'),
     countedCluster: await countKeys(ports, subject, restoreTarget),
     isTargetUnreachable: view.outcome === 'dark',
