@@ -57,6 +57,13 @@ export const findCoveringIncident = (
   );
 };
 
+/**
+ * Whether an overlapping pass has just sent this page. A datastore has one outage at a time, so the lease with its start
+ * is its own. That does not hold for problems, because several can begin in the same pass.
+ */
+export const isAlreadyPaged = (page: Page, { cache, since }: Symptom, incident: SharedIncident): boolean =>
+  page.kind === 'held' && incident.region === page.region && incident.cache === cache && incident.since === since;
+
 /** A subscription with a dead endpoint looks healthy, so no Region relies on another while clients cannot write. */
 export const getScope = (symptom: Symptom): Cause['scope'] => {
   if (symptom.role === 'own') return 'none';

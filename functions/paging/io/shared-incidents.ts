@@ -9,6 +9,7 @@ import {
   forNextPage,
   getScope,
   getTurnDelayMs,
+  isAlreadyPaged,
   type SharedIncidents,
   type Symptom,
   toCoveredPage,
@@ -50,6 +51,7 @@ export const shareIncidents = (
         (await findInOtherRegions(symptom)) ??
         (await enqueue(async () => find(symptom, await leases.readLocal()) ?? openIncident(page, symptom)));
       if (typeof result !== 'object') return result;
+      if (isAlreadyPaged(page, symptom, result)) return 'own';
       await pager.page(toCoveredPage(page, result));
       return 'shared';
     },

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { getFindingsCause, getFindingsStart } from '../../../functions/backups/checks/findings-cause.ts';
 import { rejectedCredentials, staleCredentials } from '../../../functions/paging/causes.ts';
+import { shareIncidents } from '../../../functions/paging/io/shared-incidents.ts';
 import {
   findCoveringIncident,
   forNextPage,
@@ -9,6 +10,9 @@ import {
   withLease,
 } from '../../../functions/paging/shared-incidents.ts';
 import { reviewAlerts, withIncidentRole } from '../../../functions/problems/active-alerts.ts';
+import { stage } from '../../support/ports.ts';
+import { config } from '../../support/sessions.ts';
+import { question } from './a-page-of-each-kind.ts';
 
 const [here, there] = ['us-west-2', 'us-east-1'];
 const now = Date.parse('2026-11-23T12:00:00Z');
@@ -43,6 +47,21 @@ test.each<[boolean, string, Partial<Symptom>, Partial<typeof incident>]>([
 ])('covered is %s given %s', (isCovered, _, page, open) => {
   const evidence = { open: [{ ...incident, ...open }], localRegion: here, now };
   expect(findCoveringIncident({ ...symptom, ...page }, evidence) !== undefined).toBe(isCovered);
+});
+
+test.each([
+  ['the same outage is sent once, and keeps its incident', 'held', {}, 'own', 1],
+  ['another outage of the datastore shares its incident', 'held', { since: at(1) }, 'shared', 2],
+  ["another datastore's outage shares its incident", 'held', { cache: 'sessions' }, 'shared', 2],
+  ['a problem that began with it shares its incident', 'difference', {}, 'shared', 2],
+] as const)('after the page of an outage, %s', async (_, kind, change, role, pageCount) => {
+  const { ports, settings, pages } = stage({ config: { ...config, pager: true, fewerWakes: 'grouped' } });
+  const send = (pageKind: typeof kind, given: Symptom) =>
+    shareIncidents(ports, settings)?.page({ ...question, kind: pageKind }, given);
+  const local = { ...symptom, ...scope('region') };
+  expect(await send('held', local)).toBe('own');
+  expect(await send(kind, { ...local, ...change })).toBe(role);
+  expect(pages).toHaveLength(pageCount);
 });
 
 test('a renewal replaces its own lease, keeps the others, and drops expired ones', () => {
