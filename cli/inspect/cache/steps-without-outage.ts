@@ -17,7 +17,7 @@ import { formatLoadOffer, loadCaveats } from '../../../functions/paging/pages/li
 import { getAlertName, withoutRegion } from '../../../functions/problems/problem.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDateTime, formatDuration, hourMs } from '../../../functions/shared/time.ts';
-import { pluralise } from '../../../report/format.ts';
+import { formatNumber, pluralise } from '../../../report/format.ts';
 import { isStackMissing } from '../../aws/deployed.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
 import { isRegionUnreachable } from '../datastore/read-region.ts';
@@ -112,7 +112,7 @@ const formatKeyCounts = (cacheState: StateWithBackup): string => {
   const count = inUse && notes?.lastKeyCounts?.get(inUse.id);
   if (count === undefined) return '';
   const { keys } = cacheState.lastGoodBackup;
-  return ` The last health check counted ${pluralise(count, 'key')}${keys === undefined ? '' : `, and the backup has ${keys}`}.`;
+  return ` The last health check counted ${pluralise(count, 'key')}${keys === undefined ? '' : `, and the backup has ${formatNumber(keys)}`}.`;
 };
 
 /** The command names no backup, because it defaults to the same one, and several caches can then share the line. */

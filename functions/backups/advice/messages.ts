@@ -90,7 +90,7 @@ export const formatReplacedClusterHint = (
   { id, region }: Cluster,
 ): string => {
   const setting = getSpareId(cache, region) === id ? `restore.${region}.spare` : `replicationGroups.${region}`;
-  return `If Terraform or CloudFormation has replaced ${id} with a cluster that has a different ID, your application may be working. In that case, set backups.${name}.${setting} to the new ID and deploy to both Regions. If you have retired the cache, remove it from the configuration and deploy.`;
+  return `If Terraform or CloudFormation has replaced ${id} with a cluster that has a different ID, your application may be working. In that case, set backups.${name}.${setting} to the new ID and deploy to both Regions. If you have retired the cache, remove it from the configuration, deploy, and resolve its incidents yourself.`;
 };
 
 /** A queue that has drained its backlog looks like a cache that has lost its keys. */
