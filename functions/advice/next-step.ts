@@ -118,8 +118,10 @@ const adviseOnKnownCause = ({ problem }: Facts): Step | undefined =>
   problem && !isPagedDaily(problem) ? { code: 'Correct', ...problem } : undefined;
 
 /** A primary that rejects credentials is still running. */
-const adviseWhenLockedOut = ({ isAuthRejected, availability }: Facts): Step | undefined =>
-  isAuthRejected && availability.state === 'unknown' ? { code: 'CorrectLogin' } : undefined;
+const adviseWhenLockedOut = ({ isAuthRejected, availability, standby }: Facts): Step | undefined =>
+  isAuthRejected && availability.state === 'unknown'
+    ? { code: 'CorrectLogin', ...(standby?.isDown && { blockedStandby: standby.region }) }
+    : undefined;
 
 const adviseOnOutage = (facts: Facts): Step => {
   const { availability, primary, standby, activity, otherRegions, regionWithUnknownRole } = facts;

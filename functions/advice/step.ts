@@ -37,7 +37,7 @@ export interface StepArguments {
   CheckSeparated: WithRegion;
   AskClients: object;
   AskOtherRegions: WithRegion;
-  CorrectLogin: object;
+  CorrectLogin: { readonly blockedStandby?: Region };
   FreeMemory: object;
   CloseConnections: object;
   RepairLink: WithRegion;

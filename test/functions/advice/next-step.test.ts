@@ -40,6 +40,16 @@ const describeNextStep = (status: Status) => {
   return step && formatStep(step, options)[0];
 };
 
+test.each([true, false])('advice on rejected credentials says whether a failover is blocked too: %s', (isDown) => {
+  const step = getNextStep({
+    ...buildFactsFromAvailability({ state: 'unknown', detail: 'WRONGPASS' }, undefined),
+    isAuthRejected: true,
+    standby: { region: west, isDown, precededBy: undefined },
+  });
+  expect(step.code).toBe('CorrectLogin');
+  expect(printed(describeStepIfAny(step) ?? '').includes('A failover to us-west-2 would currently be')).toBe(isDown);
+});
+
 test('a page, a stopped run, gdf status and gdf ready agree on the verdict and the next step', () =>
   always(worlds, (world) => {
     const { evidence, beside: extraObservations, availability, status } = observeWorld(world);
