@@ -71,7 +71,7 @@ export const buildSplitProblem = (
     reason: 'CachesSplit',
     service: services[0],
     detail: listSplitDetails(Object.keys(record.services), record).join(' '),
-    commands: listReunitingMoves(config, locations).map(({ region, command }) => ({
+    commands: listReunitingMoves(config, locations, [record]).map(({ region, command }) => ({
       label: `To preview a move to ${region}`,
       command,
     })),

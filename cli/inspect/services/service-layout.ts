@@ -66,8 +66,11 @@ export const hasSplitIncident = ({ name, layout }: WithLayout, counts: 'all' | '
   listSplitCaches(name, counts === 'all' ? layout : { ...layout, config: { ...layout.config, backups: {} } }).size > 0;
 
 /** Lists one dry run for each Region in which the caches of the cache's split services could be reunited. */
-export const listReunitingCommands = ({ name, layout }: WithLayout): readonly Advice[] =>
-  layout ? listReunitingMoves(layout.config, listSplitCaches(name, layout)).map(({ command }) => command) : [];
+export const listReunitingCommands = ({ name, layout }: WithLayout): readonly Advice[] => {
+  if (!layout) return [];
+  const records = [...(layout.records?.values() ?? [])];
+  return listReunitingMoves(layout.config, listSplitCaches(name, layout), records).map(({ command }) => command);
+};
 
 /** Returns the dry run of `gdf move`, if moving the cache on its own would leave other caches behind. */
 export const findMoveTogetherCommand = ({ name, layout }: WithLayout, region: Region): Advice | undefined => {

@@ -92,17 +92,28 @@ export const withMoveBackWarnings = (config: Config, page: Page): Page => {
   return { ...page, requests: requests.map(addWarning) };
 };
 
-/** Lists the dry runs of `gdf move` that would take all of these caches to a Region where one of them already is. */
+/**
+ * Lists the dry runs of `gdf move` that would take all of these caches to a Region where one of them already is. The
+ * destination of the latest move comes first, because the cluster that it left may be down.
+ */
 export const listReunitingMoves = (
   config: Config,
   locations: Locations,
-): readonly { readonly region: Region; readonly command: Advice }[] =>
-  config.regions.flatMap((region) => {
+  records: readonly RestartRecord[] = [],
+): readonly { readonly region: Region; readonly command: Advice }[] => {
+  const latest = records
+    .flatMap(({ hosts }) => Object.entries(hosts))
+    .flatMap(([name, host]) => (locations.get(name) === host.region ? host : []))
+    .toSorted((a, b) => a.changedAt.localeCompare(b.changedAt))
+    .at(-1)?.region;
+  const regions = config.regions.toSorted((a, b) => Number(b === latest) - Number(a === latest));
+  return regions.flatMap((region) => {
     const others = [...locations].flatMap(([name, location]) => (location === region ? [] : name));
     return others.length < locations.size && canMoveTo(config, others, region)
       ? { region, command: buildMovePreview(config, [...locations.keys()], region) }
       : [];
   });
+};
 
 /** Omits the names if they are all that the configuration has. */
 export const buildMovePreview = (config: Config, names: readonly string[], region: Region): Advice => {

@@ -154,6 +154,17 @@ test('split caches can be reunited in each Region that has one of them, unless i
   expect(listRegions(sharingConfig(isolated))).toEqual([east]);
 });
 
+test.each([
+  ['a failover', '11:00', [west, east]],
+  ['a failback that has moved only one of them', '13:00', [east, west]],
+])('after %s, the destination of the latest move is offered first', (_, catalogMovedAt, regions) => {
+  const moved = (region: string, time: string) => ({ region, changedAt: `2026-11-23T${time}:00.000Z` });
+  const hosts = { sessions: moved(west, '12:00'), catalog: moved(east, catalogMovedAt), jobs: moved(east, '14:00') };
+  const records = [aNote({ hosts: Object(hosts) })];
+  const moves = listReunitingMoves(sharingConfig(), at({ sessions: west, catalog: east }), records);
+  expect(moves.map(({ region }) => region)).toEqual(regions);
+});
+
 test('gdf move takes any number of names', () =>
   expect([[], ['a', 'b']].map((names) => printed(gdfMoveCommand(names, { region: west, dryRun: true })))).toEqual([
     'gdf move --region us-west-2 --dry-run',
