@@ -11,10 +11,10 @@ registerHooks({
     specifier === '@jest/globals' ? { url, shortCircuit: true } : next(specifier, context),
 });
 
-/** Generous, because a slow test on a shared machine is not a failure. */
-const timeoutMs = 300_000;
+/** Generous, because a slow test on a shared machine is not a failure. A test can ask for more. */
+const minTimeoutMs = 300_000;
 
-const withTimeout = (run) => () => {
+const withTimeout = (run, timeoutMs) => () => {
   const { promise, reject } = Promise.withResolvers();
   const timer = setTimeout(() => reject(new Error(`no result after ${timeoutMs / 1000} s`)), timeoutMs);
   return Promise.race([Promise.try(run), promise]).finally(() => clearTimeout(timer));
@@ -22,7 +22,7 @@ const withTimeout = (run) => () => {
 
 addEventHandler(({ name }, { currentDescribeBlock: { children, hooks } }) => {
   const added = { add_test: children, add_hook: hooks }[name]?.at(-1);
-  if (added?.fn) added.fn = withTimeout(added.fn);
+  if (added?.fn) added.fn = withTimeout(added.fn, Math.max(minTimeoutMs, added.timeout ?? 0));
 });
 
 // Node writes its compile cache only when a process exits, and the workers live until the end of the run. Without this,
