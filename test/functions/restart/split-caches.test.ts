@@ -14,7 +14,7 @@ import {
 } from '../../../functions/restart/split-caches.ts';
 import { messageOf } from '../../support/printed.ts';
 import { configWithPath, east, west } from '../../support/sessions.ts';
-import { aNote, aRestart, web } from './fixtures.ts';
+import { aNote, aRestart, at, web } from './fixtures.ts';
 
 const service = { ...web, caches: ['sessions', 'carts'] } as const;
 
@@ -30,7 +30,12 @@ const placed = ({
   const listed = { ...sessions, ecsServices: Object.fromEntries(regions.map((region) => [region, [web]])) };
   const config: Config = Object({ ...base, datastores: { sessions: listed, carts: listed, other: sessions } });
   const record = aNote({
-    hosts: Object.fromEntries(Object.entries(hosts).map(([name, region]) => [name, Object({ region })])),
+    hosts: Object.fromEntries(
+      Object.entries(hosts).map(([name, region]) => [
+        name,
+        Object({ region, changedAt: at(region === east ? 0 : 60) }),
+      ]),
+    ),
     services: wasRestarted ? { 'production/web': { restart: aRestart({ state: 'follows' }) } } : {},
   });
   return { config, record };
@@ -64,7 +69,7 @@ test('the page of a split says where each cache is and offers both moves, and a 
   expect(page.opensIncident).toBe(true);
   expect(messageOf(page).body).toMatch(
     new RegExp(
-      `^Problem: .*${locations}.*gdf move sessions carts --region ${east} --dry-run.*--region ${west} --dry-run`,
+      `^Problem: .*${locations}.*gdf move sessions carts --region ${west} --dry-run.*--region ${east} --dry-run`,
       's',
     ),
   );
