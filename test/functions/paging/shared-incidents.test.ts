@@ -6,6 +6,7 @@ import {
   findCoveringIncident,
   forNextPage,
   getTurnDelayMs,
+  isAlreadyPaged,
   type Symptom,
   withLease,
 } from '../../../functions/paging/shared-incidents.ts';
@@ -62,6 +63,12 @@ test.each([
   expect(await send('held', local)).toBe('own');
   expect(await send(kind, { ...local, ...change })).toBe(role);
   expect(pages).toHaveLength(pageCount);
+});
+
+test("another Region's incident for the same outage does not replace this Region's page", () => {
+  const lease = { ...incident, cache: symptom.cache, since: symptom.since };
+  const page = { ...question, kind: 'held', region: here } as const;
+  expect([here, there].map((region) => isAlreadyPaged(page, symptom, { ...lease, region }))).toEqual([true, false]);
 });
 
 test('a renewal replaces its own lease, keeps the others, and drops expired ones', () => {
