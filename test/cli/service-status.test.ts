@@ -1,10 +1,14 @@
 import { expect, test } from '@jest/globals';
+import { listReunitingCommands } from '../../cli/inspect/services/service-layout.ts';
 import { formatServiceLines } from '../../cli/inspect/services/service-status.ts';
 import { buildStatusReport } from '../../cli/inspect/status/report.ts';
 import type { ServiceContext } from '../../cli/inspect/status/service-steps.ts';
 import { renderLine } from '../../cli/output/text.ts';
 import { nothingToDo } from '../../functions/paging/lead/headline.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
+import { at as locate, sharingConfig } from '../functions/paging/shared-service.ts';
+import { aNote, at } from '../functions/restart/fixtures.ts';
+import { printed } from '../support/printed.ts';
 import { config, east, sessions, west } from '../support/sessions.ts';
 
 const options = { config, flags: '', awsFlags: '' };
@@ -91,4 +95,18 @@ test('the status shows the blocking findings of a stuck service, because they in
     options,
   );
   expect(lines.map((line) => renderLine(line, false)).join()).toContain('set maximumPercent to 200');
+});
+
+test('after a failover splits the caches, the status first offers to move the others after it', () => {
+  const hosts = { sessions: { region: west, changedAt: at(60) }, catalog: { region: east, changedAt: at(0) } };
+  const layout = {
+    config: sharingConfig(),
+    locations: locate({ sessions: west, catalog: east }),
+    isPaged: true,
+    records: new Map([[west, aNote({ hosts: Object(hosts) })]]),
+  };
+  expect(listReunitingCommands({ name: 'sessions', layout }).map((command) => printed(command))).toEqual([
+    expect.stringContaining(`--region ${west}`),
+    expect.stringContaining(`--region ${east}`),
+  ]);
 });
