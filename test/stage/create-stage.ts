@@ -1,4 +1,5 @@
 import { toAttribute, toItem } from '../../functions/aws/items.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { findViewDifferences } from '../../sandbox/checkers/convergence.ts';
 import { sleep } from '../../sandbox/clock.ts';
 import { route53Place } from '../../sandbox/network.ts';
@@ -13,6 +14,7 @@ import { viewOf } from './convergence.ts';
 import { ecsOf } from './ecs.ts';
 import { flagOf } from './flag.ts';
 import type { Stage, StageCaches, StageFunctions } from './stage.ts';
+import type { StagePagerTopic } from './stage-parts.ts';
 import { viewsOf } from './views.ts';
 import { WaitTimeout } from './wait-timeout.ts';
 
@@ -129,6 +131,7 @@ export const createStage = (options: StageOptions, name?: string): Stage => {
     session: sessionIn(world),
     flag: flagOf(world, datastore),
     functions: functionsOf(world),
+    pagerTopic: pagerTopicOf(world),
     events: { set: (how) => void Object.assign(world.deliveries, how) },
     clocks: {
       skew: (region, ms) => {
@@ -217,6 +220,32 @@ const cachesOf = (world: SimulatedWorld, datastore: string): StageCaches => {
     get password() {
       return passwords.get(datastore);
     },
+  };
+};
+
+const pagerTopicOf = ({ services: { sns }, config, clock, history }: SimulatedWorld): StagePagerTopic => {
+  const name = deploymentNames(config).pagerTopic;
+  return {
+    reject: (region, messages) =>
+      sns.addFault({
+        region,
+        name,
+        rejects: ({ message }) => {
+          const { AlarmName: key, NewStateValue: state } = JSON.parse(message);
+          if (messages === 'resolutions' && state !== 'OK') return false;
+          history.append({ kind: 'log', region, name: 'pager:Rejected', detail: { key, state } });
+          return true;
+        },
+      }),
+    delay: (region, getDelayMs) =>
+      sns.addFault({
+        region,
+        name,
+        delay: (deliver) => {
+          const sentAt = clock.now();
+          clock.after(getDelayMs(), () => deliver({ sentAt }));
+        },
+      }),
   };
 };
 

@@ -175,6 +175,14 @@ export interface StageClocks {
   readonly skew: (region: string, ms: number) => void;
 }
 
+/** Faults of a Region's pager topic, for the messages of our functions. Each returns the function that ends it. */
+export interface StagePagerTopic {
+  /** Each rejected message becomes a `pager:Rejected` entry in the history, with its `key` and `state`. */
+  readonly reject: (region: string, messages: 'all' | 'resolutions') => () => void;
+  /** Each message reaches the pager after its own delay, so messages may be reordered. */
+  readonly delay: (region: string, getDelayMs: () => number) => () => void;
+}
+
 /** Changes to a Region's journal that our functions did not make. */
 export interface StageJournals {
   /** Takes a backup of the whole table. The returned function restores it. */

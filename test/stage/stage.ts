@@ -17,6 +17,7 @@ import type {
   StageFunctions,
   StageJournals,
   StageNetwork,
+  StagePagerTopic,
   StageViews,
 } from './stage-parts.ts';
 
@@ -222,6 +223,7 @@ export interface Stage {
   readonly events: StageEvents;
   readonly clocks: StageClocks;
   readonly journals: StageJournals;
+  readonly pagerTopic: StagePagerTopic;
   /** The application's clients forget the epochs that they have seen. */
   readonly restartClients: () => void;
   /** The true state of the world, for `until` and for assertions. */

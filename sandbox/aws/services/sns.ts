@@ -1,5 +1,5 @@
 import type { History } from '../../history.ts';
-import type { Service } from '../service.ts';
+import { AwsError, type Service } from '../service.ts';
 import { createOperations, createTopics } from './sns/operations.ts';
 import {
   allowsPublication,
@@ -18,12 +18,30 @@ export const createSns = ({ history, account }: SnsDependencies): Sns => {
   const nextUuid = (): string => `00000000-0000-4000-8000-${String(++count).padStart(12, '0')}`;
   const { find, all: listTopics, ...topicOperations } = createTopics({ history, account, uuid: nextUuid });
 
-  const accept = (topic: Topic, content: MessageContent): string => {
+  const faults = new Set<TopicFault>();
+
+  const accept = (topic: Topic, content: MessageContent, fault?: TopicFault): string => {
     const { arn, name, region } = topic;
     const messageId = nextUuid();
     const kind = /\bfailover-(pager|chat)$/.test(name) ? 'notice' : 'page';
-    history.append({ kind, region, name, detail: { topic: arn, messageId, ...content } });
+    const deliver = (more?: Delivery): void =>
+      history.append({ kind, region, name, detail: { topic: arn, messageId, ...content, ...more } });
+    if (fault?.delay) fault.delay(deliver);
+    else deliver();
     return messageId;
+  };
+
+  const publish = (topic: Topic, content: MessageContent): string => {
+    const active = [...faults].filter(({ region, name }) => region === topic.region && name === topic.name);
+    if (active.some(({ rejects }) => rejects?.(content)))
+      throw new AwsError('InternalError', 'Internal error', { status: 500 });
+    const delaying = active.find(({ delay }) => delay);
+    return accept(topic, content, delaying);
+  };
+
+  const addFault = (fault: TopicFault): (() => void) => {
+    faults.add(fault);
+    return () => void faults.delete(fault);
   };
 
   const mayPublish = (permission: PublishPermission): boolean => {
@@ -49,14 +67,30 @@ export const createSns = ({ history, account }: SnsDependencies): Sns => {
 
   const service = {
     id: 'sns' as const,
-    operations: createOperations({ account, topics: listTopics, accept, subscribe: topicOperations.subscribe }),
+    operations: createOperations({
+      account,
+      topics: listTopics,
+      accept: publish,
+      subscribe: topicOperations.subscribe,
+    }),
   };
-  return { service, ...topicOperations, mayPublish, publishFromService };
+  return { service, ...topicOperations, mayPublish, publishFromService, addFault };
 };
 
 interface SnsDependencies {
   readonly history: History;
   readonly account: string;
+}
+
+/** A fault of one topic. It affects `Publish` calls, but not the messages of AWS services such as CloudWatch. */
+interface TopicFault extends Pick<Topic, 'region' | 'name'> {
+  readonly rejects?: (content: MessageContent) => boolean;
+  /** The message is accepted at once, but enters the history only when `deliver` is called. */
+  readonly delay?: (deliver: (delivery: Delivery) => void) => void;
+}
+
+interface Delivery {
+  readonly sentAt: number;
 }
 
 /** A message that an AWS service principal publishes. */
@@ -86,6 +120,8 @@ export interface Sns {
    * instead.
    */
   readonly subscribe: (topicArn: string, subscription: { protocol: string; endpoint: string }) => string;
+  /** The returned function ends the fault. */
+  readonly addFault: (fault: TopicFault) => () => void;
   readonly unsubscribeAll: (topicArn: string) => void;
   /** Whether the topic policy allows this service to publish for this source. */
   readonly mayPublish: (permission: PublishPermission) => boolean;
