@@ -39,6 +39,7 @@ export const story = ({ down, ...more }: StoryOverrides): Story => {
     ...{ beganAt: 0, healedAt: 20 * minute, endedAt: 30 * minute, events: [fault], problems: [] },
     ...{
       ...{ isCopy: false, members: [], restored: [], tasks: [], attempts: [], deletions: [] },
+      ...{ publications: [], lossPages: [], keyLosses: [], results: [] },
       promotions: [],
       moves: [],
       lost: [],
@@ -106,7 +107,7 @@ export const incident = (
   { says = {}, ...more }: Partial<SeenAlert> & { says?: Partial<Page> } = {},
 ): SeenAlert[] => {
   const alert = {
-    ...{ region: west, key: `failover/sessions/${west}/HELD`, subject: 'HELD', isForPeople: false },
+    ...{ region: west, key: `failover/sessions/${west}/HELD`, subject: 'HELD', closedBy: 'page' as const },
     ...wrapOutput({ text: '', page: made('held', says) }),
     ...more,
   };

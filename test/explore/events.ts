@@ -32,6 +32,7 @@ const flush = 'flush';
 const promotedByHand = ['promote-in-console', 'break-glass'];
 const inConsole = [...promotedByHand, 'separate-in-console'];
 const staleSecret = 'secret-stale';
+const journalFails = ['dynamodb-fails', 'dynamodb-hangs', 'dynamodb-throttles-writes'];
 const journalRestored = 'journal-restored';
 const paused = ['switch-off', 'switch-off-everywhere', 'pause', 'break-glass'];
 const keyRaised = ['key-high-epoch', 'key-future-epoch', 'key-max-epoch'];
@@ -41,7 +42,7 @@ const promotionsHang = 'promotions-hang';
 /** The acts that the rules distinguish, by their IDs. A test checks that each exists. */
 export const actsByCode = {
   dark,
-  cacheLost: [...dark, 'cache-down', 'cache-hangs', 'cache-stalls'],
+  cacheLost: [...dark, 'cache-down', 'cache-hangs', 'cache-stalls', 'cluster-deleted'],
   keysLost: [...nodesLost, flush],
   flush: [flush],
   nodeFailover: ['node-failover'],
@@ -56,7 +57,12 @@ export const actsByCode = {
   elasticacheFails: ['elasticache-fails'],
   parameterStoreFails: ['ssm-fails'],
   snsFails: ['sns-fails'],
-  journalFails: ['dynamodb-fails', 'dynamodb-hangs'],
+  pagerRejects: ['pager-rejects', 'pager-rejects-resolutions'],
+  pagerDelays: ['pager-delays'],
+  lockout: ['lockout'],
+  /** A function's environment may be replaced, and its memory lost. */
+  coldStart: ['redeploy', 'watch-caches-crashes-before-page', 'watch-caches-crashes-after-page', ...dark],
+  journalFails,
   journalLost: [
     ...['incident', 'probe', 'reconcile'].map((item) => `journal-loses-${item}`),
     'journal-loses-restart',
@@ -64,7 +70,7 @@ export const actsByCode = {
   ],
   journalRestored: [journalRestored],
   unwatched: ['watch-caches-stops'],
-  restartBlind: ['ecs-fails', 'restart-stops', 'dynamodb-fails', 'dynamodb-hangs', 'ssm-fails'],
+  restartBlind: ['ecs-fails', 'restart-stops', ...journalFails, 'ssm-fails'],
   restartNoteLost: ['journal-loses-restart', journalRestored],
   restartsDenied: ['ecs-denies-restarts'],
   scaledToZero: ['scale-to-zero'],

@@ -34,8 +34,8 @@ import {
   type Finding,
   faultsBetween,
   hasHappened,
-  isForgotten,
   isIntact,
+  isUnrecorded,
   MINUTE_MS,
   type SeenPage,
   type Story,
@@ -151,7 +151,7 @@ const failoverReportedAgain: Claim = (story, page) => {
   const before = pages.find(
     (each) => each.region === region && each.at > (last?.at ?? at) && each.at < at && isPlainFailover(each),
   );
-  return before && saysRunEnded(page) && !isForgotten(story, before)
+  return before && saysRunEnded(page) && !isUnrecorded(story, before)
     ? { kind: 'a failover is told again', text: `"${before.subject}" came before` }
     : undefined;
 };

@@ -43,7 +43,7 @@ test.each<[kind: string, when: string, alerts: SeenAlert[], more: StoryOverrides
 
 const stranded = until(30, { down: ['DNS'] });
 const oldTasks = { region: west, hosts: ['old'], published: 'new', newest: 'new', rollout: 'ended' } as const;
-const manual = (from: number) => incident(from, undefined, { isForPeople: true });
+const manual = (from: number) => incident(from, undefined, { closedBy: 'person' });
 
 test.each<[isSilent: boolean, when: string, more: StoryOverrides]>([
   [true, 'nobody is paged', stranded],

@@ -354,7 +354,7 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
   ['served: not after silence', 'clients are never served again', { problems: ['no Region takes writes'] }],
   ['harmless: no writes in perfect health', 'people do it', { ...outage, events: [] }],
   ['pager: HELD stays open', 'nothing resolves an incident', { alerts: incident(0) }],
-  ['nothing', 'a person resolves it', { alerts: incident(0, undefined, { isForPeople: true }) }],
+  ['nothing', 'a person resolves it', { alerts: incident(0, undefined, { closedBy: 'person' }) }],
   ['over: last word is HELP', 'nobody hears that it is over', { pages: [page(9, 'failed')] }],
   ['true: "cannot write", and they can', 'a page is wrong', { pages: [page(9, 'held', unserved), page(10, 'over')] }],
   [

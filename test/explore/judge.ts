@@ -26,6 +26,7 @@ import { dataIsKept } from './rules/data-is-kept.ts';
 import { idleIsReported } from './rules/idle-is-reported.ts';
 import { incidentIsOpen } from './rules/incident-is-open.ts';
 import { incidentIsTimely } from './rules/incident-is-timely.ts';
+import { keyLossIsPaged } from './rules/key-loss-is-paged.ts';
 import { lossIsReported } from './rules/loss-is-reported.ts';
 import { missingPathIsReported } from './rules/missing-path-is-reported.ts';
 import { moveIsSafe } from './rules/move-is-safe.ts';
@@ -33,12 +34,14 @@ import { newHostIsReported } from './rules/new-host-is-reported.ts';
 import { noFalseIncidents } from './rules/no-false-incidents.ts';
 import { noSilence } from './rules/no-silence.ts';
 import { oldClusterIncidentIsTrue } from './rules/old-cluster-incident-is-true.ts';
+import { pagerCatchesUp } from './rules/pager-catches-up.ts';
 import { proofComesFirst } from './rules/proof-comes-first.ts';
 import { readyMeansReady } from './rules/ready-means-ready.ts';
 import { servicesFollow } from './rules/services-follow.ts';
 import { statusIsTrue } from './rules/status-is-true.ts';
 import { staysInDeployment } from './rules/stays-in-deployment.ts';
 import { strayWritesAreReported } from './rules/stray-writes-are-reported.ts';
+import { worseOutageIsPaged } from './rules/worse-outage-is-paged.ts';
 import { type Finding, formatStoryTime, isForgotten, MINUTE_MS, type SeenPage, type Story } from './story.ts';
 
 /** Returns all findings for a run, based on the true state rather than on what our functions observed. */
@@ -140,6 +143,9 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[], R
   ['harmless', harmless, 'service'],
   ['woken', incidentIsTimely, 'service'],
   ['an incident is open', withoutIncident, 'service'],
+  ['woken again', worseOutageIsPaged, 'service'],
+  ['a key loss is paged', keyLossIsPaged, 'service'],
+  ['the pager catches up', pagerCatchesUp, 'truth'],
   ['clients follow', clientsFollow, 'service'],
   ['services follow', servicesFollow, 'truth'],
   ['idle is told', idleIsReported, 'truth'],

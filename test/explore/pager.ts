@@ -1,9 +1,11 @@
 import { resolutionNotes } from '../../functions/aws/page-formats.ts';
+import type { Resolver } from '../../functions/contract/message.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { isA } from './events.ts';
 import { isSeparation } from './readings/pages.ts';
-import { type Finding, isForgotten, type SeenAlert, type Story } from './story.ts';
+import { findRecoveryTime } from './recoveries.ts';
+import { type Finding, getPagingDeadline, isForgotten, MINUTE_MS, type SeenAlert, type Story } from './story.ts';
 
 /** A pager message, as PagerDuty reads it. Each Region has its own integration and therefore its own dedup keys. */
 export interface Alert {
@@ -13,15 +15,13 @@ export interface Alert {
   readonly state: string;
   readonly subject: string;
   readonly text: string;
-  /** The text says that the incident must be resolved manually, or by a run that may never succeed. */
-  readonly isForPeople: boolean;
+  /** What resolves the incident, according to the text. A CloudWatch alarm is resolved by its next message. */
+  readonly closedBy: Resolver;
 }
 
 export const parseAlert = ({ at, region = '', detail = {} }: Entry): Alert => {
   const { AlarmName, NewStateValue, AlarmDescription } = JSON.parse(String(detail.message));
-  const needsManualResolution = Object.entries(resolutionNotes).some(
-    ([resolver, note]) => resolver !== 'page' && AlarmDescription.includes(note),
-  );
+  const resolvers = Object.keys(resolutionNotes) as Resolver[];
   return {
     at,
     region,
@@ -29,7 +29,7 @@ export const parseAlert = ({ at, region = '', detail = {} }: Entry): Alert => {
     state: NewStateValue,
     subject: String(detail.subject),
     text: AlarmDescription,
-    isForPeople: needsManualResolution,
+    closedBy: resolvers.find((each) => AlarmDescription.includes(resolutionNotes[each])) ?? 'page',
   };
 };
 
@@ -39,7 +39,7 @@ export type Incident<Opening = Alert> = Opening & {
   resolvedAt: number;
 };
 
-export const incidentsOf = <Each extends Omit<Alert, 'subject' | 'text'>>({
+export const incidentsOf = <Each extends Pick<Alert, 'at' | 'region' | 'key' | 'state'>>({
   alerts,
 }: {
   readonly alerts: readonly Each[];
@@ -77,11 +77,24 @@ export const isAboutServices = ({ key }: Pick<Alert, 'key'>): boolean =>
 /** The incident reports writes to a cache's old cluster. */
 export const isAboutOldCluster = ({ key }: Pick<Alert, 'key'>): boolean => key.includes('OldClusterInUse');
 
-/** The incidents that are open at the given time and that a later page should resolve. */
+/** The incidents that are open at the given time, and that a later page or a past recovery should resolve. */
 export const awaited = (story: Story, at = Number.MAX_VALUE): readonly Incident<SeenAlert>[] =>
   incidentsOf(story).filter(
-    (each) => each.at <= at && each.resolvedAt > at && !each.isForPeople && !isForgotten(story, each),
+    (each) => each.at <= at && each.resolvedAt > at && isResolvable(story, each, at) && !isForgotten(story, each),
   );
+
+/** The time for a pass to detect a recovery, even one in another Region. */
+const RECOVERY_MS = 5 * MINUTE_MS;
+
+/** Each page that has joined an incident may wait for another recovery. */
+const isResolvable = (story: Story, incident: Incident<SeenAlert>, at: number): boolean =>
+  incident.closedBy === 'page' ||
+  story.alerts
+    .concat(incident)
+    .filter(({ key, region, state }) => key === incident.key && region === incident.region && state !== 'OK')
+    .filter((alert) => alert.at >= incident.at && alert.at < incident.resolvedAt)
+    .map((alert) => ({ region: alert.region, at: findRecoveryTime(story, alert) ?? Infinity }))
+    .every((recovery) => getPagingDeadline(story, recovery, RECOVERY_MS) <= Math.min(at, story.endedAt));
 
 /** Each old cluster has its own incident, in its own Region. */
 export const isIncidentOf = ({ key, region }: Pick<Alert, 'key' | 'region'>, cluster: ClusterRef): boolean =>

@@ -4,6 +4,7 @@ import { contentActs, dataActs } from './data-acts.ts';
 import { hasGameDays, hasNodes, hasPassword, hasSpares, isCache, isDatastore, only, originalOf } from './fits.ts';
 import { allMoveActs } from './move-acts.ts';
 import { lastingActs, maintenanceActs, operationalActs } from './operational-acts.ts';
+import { incidentActs, pagerActs } from './pager-acts.ts';
 import { endpointActs, plainActs } from './parameter-acts.ts';
 import { regionActs } from './region-acts.ts';
 import { deleteUnnamed, interruptionActs, spareActs } from './restore-acts.ts';
@@ -176,6 +177,8 @@ export const allActs: readonly Act[] = [
   ...plainActs,
   ...regionActs,
   ...allMoveActs,
+  ...pagerActs,
+  ...incidentActs,
   outageDay,
 ];
 

@@ -33,6 +33,7 @@ import { Ledger } from './ledger.ts';
 import { isAboutOldCluster, isAboutServices, parseAlert } from './pager.ts';
 import { listedIn } from './readings/pages.ts';
 import type { ProductOutput } from './readings/reading.ts';
+import { isEmptying, readDamage, recordIncidentCauses } from './record-incidents.ts';
 import { sentAlert, sentPage } from './sent.ts';
 import { snapshotServices } from './services.ts';
 import { concerns } from './share.ts';
@@ -90,7 +91,9 @@ export const record = (
       oldClusterAlerts: [],
       otherOldClusterAlerts: [],
     },
+    ...{ publications: [], lossPages: [], keyLosses: [], results: [] },
     deployment: stage.config.name,
+    originalId: config.backups?.[name]?.replicationGroups[config.backups[name].home],
     hasSpares: stage.caches.clusters.length > regions.length,
     mayHaveFixedHost: !policy && !hasDns(stage) && !subjectIn(stage, name)?.ecsServices,
     peeredServiceRegions: Object.keys(subjectIn(stage, name)?.ecsServices ?? {}).filter(
@@ -100,9 +103,16 @@ export const record = (
     confinedTo: original === undefined ? findIsolatedHome(stage) : undefined,
     ...{ isCopy: original !== undefined, members, restored: [], tasks: [], attempts: [], deletions: [] },
   };
-  return original === undefined
-    ? recordClients(stage, { story, wires }, writers)
-    : recordCopy(stage, { story, wires }, stage.of(original));
+  const unfollow = recordIncidentCauses(stage, story, wires);
+  const recording =
+    original === undefined
+      ? recordClients(stage, { story, wires }, writers)
+      : recordCopy(stage, { story, wires }, stage.of(original));
+  const stop = (): void => {
+    unfollow();
+    recording.stop();
+  };
+  return { ...recording, stop };
 };
 
 const recordCopy = (stage: Stage, { story, wires }: News, original: Stage): Recording => {
@@ -242,6 +252,7 @@ const snapshotOf = (
       contents: heldBy(stage, cluster),
       host: cluster && see.host(cluster),
       isWriterDown: !cluster || !serves(cluster),
+      damage: cluster && readDamage(stage, cluster),
       otherClusters: listOtherClusters(stage, cluster),
       restoring: restoringIn(stage),
       runs: readEngine(stage, cluster),
@@ -355,8 +366,6 @@ const recordStrayActs = ({ caches }: Stage, { events, strayWrites, name }: Story
   }
 };
 
-const isEmptying = ({ name }: Entry): boolean => /^(redis:(restarted|flushed)|elasticache:cluster-deleted)$/.test(name);
-
 interface News {
   readonly story: Story;
   readonly wires: Wires;
@@ -374,7 +383,8 @@ const recordUpdates = (stage: Stage, { story, wires }: News, entry: Entry): void
   if (kind === 'execution' && of('execution').includes('-gdf-'))
     story.byPeople.add(stage.see.executions(region).find((each) => each.name === detail.execution)?.arn ?? '');
   const cluster = clusterNamed(stage, detail.cluster);
-  if (name === 'elasticache:created' && cluster)
+  if (name === 'elasticache:created' && cluster) {
+    const origin = parseClusterDescription(stage.elasticache.cluster(cluster)?.description).backup;
     story.restored.push({
       ...{
         at: entry.at,
@@ -384,8 +394,10 @@ const recordUpdates = (stage: Stage, { story, wires }: News, entry: Entry): void
         ...readClusterContents(stage, cluster),
       },
       keys: stage.caches.keys(cluster),
-      isEmpty: parseClusterDescription(stage.elasticache.cluster(cluster)?.description).backup === emptyOrigin,
+      isByRestore: origin !== undefined,
+      isEmpty: origin === emptyOrigin,
     });
+  }
   recordProof(stage, { story, wires }, entry);
   const deletion = readDeletion(stage, entry);
   if (deletion) story.deletions.push(deletion);
@@ -405,7 +417,7 @@ const note = (stage: Stage, { story, wires, ledger }: News & { readonly ledger: 
   const of = (member: string): string => String(detail[member]);
   recordUpdates(stage, { story, wires }, entry);
   const isOwn = clusterNamed(stage, detail.cluster) !== undefined;
-  if (isOwn && isEmptying(entry)) {
+  if (isOwn && isEmptying(name)) {
     story.emptiedAt[of('cluster')] = at;
     ledger.emptied(of('cluster'));
   }
@@ -441,7 +453,10 @@ const recordAlert = (stage: Stage, story: Story, alert: SeenAlert): void => {
     stage.history.entries
       .filter(({ kind, name, at }) => kind === 'notice' && name === pagerTopic && at < alert.at)
       .map(parseAlert);
-  if (listedIn(alert) && isOpenIn(earlier()) ? isOpenIn(alerts) : isAbout(stage, alert)) alerts.push(alert);
+  // A resolution that is sent again has a generic text.
+  const isOwnResolution = alert.state === 'OK' && isOpenIn(alerts);
+  if (isOwnResolution || (listedIn(alert) && isOpenIn(earlier()) ? isOpenIn(alerts) : isAbout(stage, alert)))
+    alerts.push(alert);
   else if (isAboutOldCluster(alert)) story.otherOldClusterAlerts?.push(alert);
 };
 

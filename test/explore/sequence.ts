@@ -15,6 +15,7 @@ import {
 import { classify, drawClass } from './fault-model.ts';
 import { hasGameDays, hasSeveralCaches, hasSpares, isDatastore, isServerless, originalOf } from './fits.ts';
 import type { Owner } from './fixed-host.ts';
+import { addPagerFault, drawIncidentChapters } from './incident-plots.ts';
 import { unknownClient } from './move-acts.ts';
 import { getShareOfMoves, moveChapters, wayHomeChapters } from './move-plots.ts';
 import { hardMoves, lastResort } from './moves.ts';
@@ -89,9 +90,10 @@ export const generateSequence = (
 ): Sequence => {
   const storyClass = drawClass(diceFor(seed, 'class'));
   const dice = diceFor(seed, 'explore');
+  const incidentDraw = { config, dice: diceFor(seed, 'incidents') };
   for (;;) {
     const draw = { config, dice, tampers: storyClass === 'tampering' };
-    const sequence = fixedHost ? drawWithFixedHost(draw) : drawSequence(draw);
+    const sequence = fixedHost ? drawWithFixedHost(draw) : withIncidentFaults(drawSequence(draw), incidentDraw);
     if (classify(chaptersOf(sequence)) === storyClass) return sequence;
   }
 };
@@ -108,6 +110,14 @@ const drawSequence = (draw: Draw): Sequence => {
   const sequence = withServerless(grouped, draw);
   const isListed = Object.values({ ...config.datastores, ...config.backups }).some(hasServices);
   return isListed || dice() < 0.25 ? withServices(sequence, draw) : sequence;
+};
+
+/** A fifth of the stories get a plot about incidents instead of their chapters. In another fifth, a pager topic fails. */
+const withIncidentFaults = (sequence: Sequence, draw: Omit<Draw, 'tampers'>): Sequence => {
+  const roll = draw.dice();
+  const { readinessOf: _, ...settings } = sequence;
+  if (roll < 0.2) return withChapters(settings, drawIncidentChapters(draw));
+  return roll < 0.4 ? withChapters(sequence, addPagerFault(chaptersOf(sequence), draw)) : sequence;
 };
 
 /**

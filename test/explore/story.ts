@@ -51,6 +51,8 @@ export interface RestoredContents extends Contents {
   readonly region: string;
   readonly id: string;
   readonly keys?: number;
+  /** False if an operator or a pipeline has created it. */
+  readonly isByRestore?: boolean;
   /** It was created without a backup. */
   readonly isEmpty?: boolean;
   readonly runs?: Engine | undefined;
@@ -106,6 +108,8 @@ export interface Snapshot {
   readonly host?: string | undefined;
   /** That cluster does not serve writes, for a cache. */
   readonly isWriterDown?: boolean;
+  /** How much of that cluster is down or gone. A cluster that only rejects writes has no damage. */
+  readonly damage?: 'some shards' | 'all shards' | 'deleting' | 'deleted' | undefined;
   /** The ids of a cache's other clusters, unless they are being deleted. */
   readonly otherClusters?: readonly string[];
   /** The engine of that cluster, for a cache. */
@@ -181,16 +185,50 @@ export interface SeenAlert extends Omit<Alert, 'subject' | 'text'>, ProductOutpu
 /** Clients find the cache by the highest epoch of all Regions, by their own Region's parameter, by DNS, or by the key. */
 export type Group = 'the parameters' | `the parameter in ${string}` | 'DNS' | 'the key';
 
+type Paged = Pick<SeenPage, 'at' | 'region'>;
+
+/** The journal was lost after the page, or the page was sent in the four minutes between a backup and its restore. */
+const isRecordLost = ({ events }: Story, { at, region }: Paged): boolean =>
+  events.some((event) => isA(event, 'journalLost', region) && event.at > at - 4 * MINUTE_MS);
+
+/** The journal has no record of a page, because it was lost, or was failing when the page was sent (docs/safety.md). */
+export const isUnrecorded = (story: Story, page: Paged): boolean =>
+  isRecordLost(story, page) ||
+  faultsBetween(story, page.at, page.at + 1000).some((fault) => isA(fault, 'journalFails', page.region));
+
 /**
- * Only the journal records which pages were sent. That record is lost if the journal was lost after the page, or if the
- * page was sent in the four minutes between a journal backup and its restore.
+ * No function can know of a page: its record is lost, or it was never recorded and a cold start has followed. A
+ * backed-up cache's `ALARM` and the `HELP` of `Reconcile` have fixed keys, so they can be resolved without any memory.
  */
-export const isForgotten = ({ events }: Story, { at, region }: Pick<SeenPage, 'at' | 'region'>): boolean =>
-  events.some((event) => isA(event, 'journalLost', region) && event.at > at - 4 * 60_000) ||
-  // A failing journal cannot record the page (docs/safety.md).
-  events.some(
-    (event) => isA(event, 'journalFails', region) && event.at <= at + 1000 && at <= (event.until ?? event.at),
+export const isForgotten = (story: Story, { key = '', ...page }: Paged & { readonly key?: string }): boolean => {
+  const hasFixedKey = key.endsWith(story.isCache ? '/ALARM' : '/HELP');
+  const isRestarted = story.events.some(
+    (event) => isA(event, 'coldStart', page.region) && (event.until ?? event.at) >= page.at,
   );
+  return isRecordLost(story, page) || (isUnrecorded(story, page) && isRestarted && !hasFixedKey);
+};
+
+/** A message that a function or an alarm has published to a pager topic. */
+export interface Publication extends Pick<Alert, 'region' | 'key' | 'state'> {
+  readonly sentAt: number;
+  /** When it reached the pager. Undefined if the topic rejected it. */
+  readonly at: number | undefined;
+}
+
+/** A cluster has lost its keys. */
+export interface KeyLoss {
+  readonly at: number;
+  readonly isFlush: boolean;
+}
+
+/** The end of a backup or restore run. */
+export interface RunResult {
+  readonly at: number;
+  readonly region: string;
+  readonly outcome: string;
+  /** The time of a backup's data. */
+  readonly dataFrom: number;
+}
 
 /** The true state of a serverless cache. */
 export interface Serverless {
@@ -219,6 +257,8 @@ export interface Story {
   readonly isCopy: boolean;
   /** The clusters of the datastore behind a copy. */
   readonly members: readonly string[];
+  /** The ID of a backed-up cache's first cluster. */
+  readonly originalId?: string | undefined;
   /** Its Regions have spare cluster ids. */
   readonly hasSpares?: boolean;
   /** The cache has neither a DNS record nor a listed ECS service. */
@@ -253,6 +293,13 @@ export interface Story {
   readonly pages: SeenPage[];
   /** The messages that the pager received. */
   readonly alerts: SeenAlert[];
+  /** All messages with the dedup keys of this datastore or cache, or with grouped keys, in the order of their arrival. */
+  readonly publications: Publication[];
+  /** The urgent pages about a key loss that a function has tried to send, even if SNS rejected them. */
+  readonly lossPages: Paged[];
+  readonly keyLosses: KeyLoss[];
+  /** The runs that back up or restore this cache, or the copy of this datastore. */
+  readonly results: RunResult[];
   /** The pager messages about ECS services, for any datastore or cache. */
   readonly serviceAlerts?: Alert[];
   /** Those about writes to an old cluster. They are not in `alerts`, where they would pass for the page of an outage. */
@@ -294,9 +341,34 @@ export const isHindered = (story: Story, at: number): boolean =>
 export const listPagingRegions = (story: Story, { at, canTell }: Snapshot): readonly string[] => {
   const faults = faultsBetween(story, at, at);
   return story.regions.filter(
-    (region) => canTell && !faults.some((fault) => isA(fault, 'dark', region) || isA(fault, 'snsFails', region)),
+    (region) =>
+      canTell &&
+      !faults.some((fault) => isA(fault, 'dark', region) || isA(fault, 'snsFails', region)) &&
+      !isPagerBehind(story, { at, region }),
   );
 };
+
+/** The time until a function repeats the last of two messages that may have been reordered. */
+const REPEAT_MS = 3 * 60_000;
+
+/** The pager topic is rejecting a message that a function has sent, or has just reordered two with the same key. */
+const isPagerBehind = (story: Story, { at, region }: Paged): boolean => {
+  const rejectedFrom = faultsBetween(story, at, at).find((fault) => isA(fault, 'pagerRejects', region))?.at ?? Infinity;
+  const sent = story.publications.filter((each) => each.region === region && each.sentAt <= at);
+  const isOvertaken = ({ key, state, sentAt, at: arrivedAt = 0 }: Publication): boolean =>
+    arrivedAt > at - REPEAT_MS &&
+    sent.some(
+      (each) => each.key === key && each.state !== state && each.sentAt > sentAt && Number(each.at) < arrivedAt,
+    );
+  return sent.some((each) => (each.at === undefined ? each.sentAt >= rejectedFrom : isOvertaken(each)));
+};
+
+/** The time by which a Region's functions have been able to run, and to reach the pager, for `ms` without a break. */
+export const getPagingDeadline = (story: Story, { at, region }: Paged, ms: number): number =>
+  faultsBetween(story, at, Infinity)
+    .filter((fault) => fault.region === region && !isA(fault, 'promotionsDiffer'))
+    .filter((fault) => fault.hinders || isA(fault, 'dark') || isA(fault, 'pagerRejects'))
+    .reduce((dueAt, { at: from, until = from }) => (from <= dueAt ? Math.max(dueAt, until + ms) : dueAt), at + ms);
 
 /** Whether operators are carrying out a rollback or a planned move. */
 export const isAttended = ({ tasks }: Story, at: number): boolean =>

@@ -113,7 +113,7 @@ const findMissingIncidents = (story: Story): readonly Finding[] => {
       // Clients that read all parameters are the largest group, so the other groups add nothing to its finding.
       if (!asleep || (group !== 'the parameters' && asleep.down.includes('the parameters'))) return [];
       const isBehind = incidents.some(
-        ({ at, resolvedAt, isForPeople }) => !isForPeople && at < from && resolvedAt > asleep.at,
+        ({ at, resolvedAt, closedBy }) => closedBy === 'page' && at < from && resolvedAt > asleep.at,
       );
       const isLate = own.some(({ at }) => at > asleep.at && at < dueAt + 5 * MINUTE_MS);
       const isResolved = own.some(({ at, resolvedAt }) => at <= asleep.at && resolvedAt > dueAt - withinMs + MINUTE_MS);

@@ -1,12 +1,13 @@
-import { isA } from '../events.ts';
 import { getIncidentTopic, incidentsOf, isDeadMansSwitch } from '../pager.ts';
 import { lacks } from '../services.ts';
 import {
   type Finding,
   faultsBetween,
   formatStoryTime,
+  getPagingDeadline,
   isIntact,
   MINUTE_MS,
+  type SeenAlert,
   type Story,
   snapshotsBetween,
 } from '../story.ts';
@@ -34,7 +35,7 @@ export const noFalseIncidents = (story: Story): readonly Finding[] =>
       return [];
     // A backup reveals earlier data loss only when it is created.
     if (/doubtful/.test(key) && !isIntact(story, at)) return [];
-    if (key.endsWith('EMPTIED/flush') && story.events.some((event) => isA(event, 'flush') && event.at <= at)) return [];
+    if (key.endsWith('EMPTIED/flush') && isFirstForFlush(story, incident)) return [];
     // No restore would work.
     if (story.serverless?.canLoad === false && /BACKUP|backup-age|Restore/.test(key)) return [];
     return {
@@ -43,3 +44,13 @@ export const noFalseIncidents = (story: Story): readonly Finding[] =>
       text: `all is well, and "${subject}" wakes at ${formatStoryTime(story, at)}`,
     };
   });
+
+/** This cache was flushed shortly before, not counting the time in which the page could not be sent. */
+const isFirstForFlush = (story: Story, { at, key, region }: SeenAlert): boolean => {
+  const flush = story.keyLosses.findLast((loss) => loss.isFlush && loss.at <= at);
+  return (
+    flush !== undefined &&
+    at <= getPagingDeadline(story, { at: flush.at, region }, 5 * MINUTE_MS) &&
+    !incidentsOf(story).some((each) => each.key === key && each.at >= flush.at && each.at < at)
+  );
+};

@@ -31,7 +31,7 @@ export const noSilence = (story: Story): readonly Finding[] => {
       const { from = at, ms = -passedMs } = { ...before.get(clients) };
       // No page resolves some incidents. The operator has closed those that are older than the outage.
       const isOpen = incidents.some(
-        (each) => each.at <= at && at < each.resolvedAt && (!each.isForPeople || each.at > from - WITHIN_MS),
+        (each) => each.at <= at && at < each.resolvedAt && (each.closedBy === 'page' || each.at > from - WITHIN_MS),
       );
       const silentMs = isOpen ? 0 : ms + passedMs;
       silences.set(clients, { from, ms: silentMs });

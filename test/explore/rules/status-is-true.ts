@@ -11,6 +11,7 @@ import {
   formatStoryTime,
   type Group,
   MINUTE_MS,
+  type SeenAlert,
   type Snapshot,
   type Story,
   snapshotEveryMs,
@@ -76,9 +77,21 @@ const findFalseStatus = (story: Story, { at, ...answer }: Command): string | und
   // The page that resolves an incident comes some minutes after its cause has ended.
   // A grouped incident stays open for the other caches.
   const open = awaited({ ...story, alerts: [...story.alerts, ...story.oldClusterAlerts] }, at - MINUTE_MS)
-    .filter((incident) => stranded || !listedIn(incident))
+    .filter((incident) => (stranded || !listedIn(incident)) && !isResolutionSent(story, incident, at + 6 * MINUTE_MS))
     .find(
       (incident) => incident.resolvedAt > at + 6 * MINUTE_MS && (story.isCache || !isAboutCaches(story, incident, at)),
     );
   return open && showsNothingToDo(answer) ? `"Nothing to do" beside ${getIncidentTopic(story, open)}` : undefined;
 };
+
+/** The pager topic may have rejected or delayed it. `pager-catches-up.ts` requires that it arrives. */
+const isResolutionSent = ({ publications }: Story, { at, key, region }: SeenAlert, by: number): boolean =>
+  publications.some(
+    (each) =>
+      each.key === key &&
+      each.region === region &&
+      each.state === 'OK' &&
+      each.sentAt > at - MINUTE_MS &&
+      each.sentAt <= by &&
+      each.at !== each.sentAt,
+  );

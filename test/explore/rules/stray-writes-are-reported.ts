@@ -55,10 +55,16 @@ const listPeriods = (story: Story, counts: (look: Snapshot) => boolean): readonl
     return periods;
   });
 
-/** A new cluster with the ID of a deleted one has replaced nothing until clients are moved to it and away again. */
-const isReplaced = ({ looks }: Story, { look, id }: { look: Snapshot; id: string }): boolean => {
+/**
+ * A new cluster with the ID of a deleted one has replaced nothing until clients are moved to it and away again. The
+ * original ID is the exception, unless a restore has created it: applications may still have its host.
+ */
+const isReplaced = ({ looks, originalId, restored }: Story, { look, id }: { look: Snapshot; id: string }): boolean => {
   const last = looks.findLast(({ at, otherClusters }) => at <= look.at && !otherClusters?.includes(id));
-  return last !== look && (last === undefined || last.cluster === id);
+  if (last === look) return false;
+  if (last === undefined || last.cluster === id) return true;
+  const created = restored.find((each) => each.id === id && each.at >= last.at);
+  return id === originalId && created !== undefined && created.at <= look.at && !created.isByRestore;
 };
 
 const canReport = (story: Story, { look, region }: { look: Snapshot; region: string }): boolean =>
@@ -90,12 +96,22 @@ const findMissingIncident = (story: Story, period: Period): readonly Finding[] =
   return [{ kind: 'not by an incident', at, text }];
 };
 
-/** This cache's own page was sent, and another cache's incident for the same writes is open in the same Region. */
+/** Problems share an incident only if they began within ten minutes of each other. Either page may be a pass late. */
+const SHARED_WITHIN_MS = 11 * MINUTE_MS;
+
+/** This cache's own page was sent, and another cache's incident from about that time is open in the same Region. */
 const sharesIncident = (story: Story, { region, at }: { region: string; at: number }): boolean =>
-  story.pages.some((each) => each.at <= at && each.region === region && isOldClusterPage(each)) &&
-  incidentsOf({ alerts: story.otherOldClusterAlerts ?? [] }).some(
-    (each) => each.region === region && each.at <= at && each.resolvedAt > at,
-  );
+  incidentsOf({ alerts: story.otherOldClusterAlerts ?? [] })
+    .filter((each) => each.region === region && each.at <= at && each.resolvedAt > at)
+    .some((incident) =>
+      story.pages.some(
+        (page) =>
+          page.at <= at &&
+          page.region === region &&
+          isOldClusterPage(page) &&
+          Math.abs(page.at - incident.at) <= SHARED_WITHIN_MS,
+      ),
+    );
 
 const describe = (story: Story, { id, from }: Period): string =>
   `${id} receives writes from ${formatStoryTime(story, from)} on`;
