@@ -7,9 +7,9 @@ import { isToRestore, type Reader } from './reader.ts';
 import { offersToGdf, restorableIn } from './readings/offers.ts';
 import { isQuietAlarm, listedIn } from './readings/pages.ts';
 import { wrapOutput } from './readings/reading.ts';
-import { hasPlannedRow, restoresIn } from './readings/words.ts';
+import { restoresIn } from './readings/words.ts';
 import type { Recording } from './record.ts';
-import { extractShare } from './share.ts';
+import { extractShare, hasOwnRun } from './share.ts';
 import { MINUTE_MS, type SeenPage, type Story, snapshotEveryMs, type Task } from './story.ts';
 
 /** The on-call engineer for all backed-up caches. Each cache's story gets its own part of gdf's output. */
@@ -147,7 +147,7 @@ const keepShare = async (
   task.until = stage.now();
   const share = extractShare(ran, { name, config: stage.config, endedAt: task.until });
   // Any other run was started by someone else.
-  const later = hasPlannedRow(share) ? restores().length : earlier;
+  const later = hasOwnRun(share) ? restores().length : earlier;
   const own = () => restores().slice(earlier, later);
   while (own().some(({ status }) => status === 'RUNNING')) await stage.advance(snapshotEveryMs);
   const endedAt = stage.now();

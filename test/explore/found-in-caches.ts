@@ -352,4 +352,26 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       fewerWakes: true,
     },
   },
+  {
+    fault: 'The search credits a restore that lost a race with the cluster that the other restore created.',
+    shape: 'caches',
+    sequence: {
+      ...story(chapter(16, step('region-down', inUse), step('restore-all-empty', inUse, { seconds: 240 }))),
+      ...{
+        automation: 'auto',
+        dns: 'none',
+        deployment: 'staging',
+        wakeOnCompositeAlarms: false,
+        fewerWakes: 'grouped',
+      },
+      // The order of the two restores depends on all these settings.
+      answers: {
+        serverlessExport: 'several',
+        showsExporting: true,
+        serverlessStates: 'lower',
+        unknownServerlessSnapshot: 'empty',
+        serverlessFromS3: 'create-failed',
+      },
+    },
+  },
 ];

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { configOf } from '../simulation/assembly/shapes.ts';
-import { extractShare } from './share.ts';
+import { wrapOutput } from './readings/reading.ts';
+import { extractShare, hasOwnRun } from './share.ts';
 
 const result = `catalog  passed
 carts    skipped: it cannot start
@@ -19,4 +20,14 @@ test.each([
     { name, config: configOf('caches'), endedAt: 0 },
   );
   expect(share).toMatchObject({ status, result: own });
+});
+
+test.each([
+  [true, 'passed', 'restored'],
+  [true, 'passed', 'created, clients not moved'],
+  [false, 'passed', 'stopped, nothing changed'],
+  [false, 'skipped', 'skipped'],
+])('a restore has a run of its own: %s, if its dry run says "%s" and its result "%s"', (isOwn, dryRun, outcome) => {
+  const result = `catalog  ${outcome}`;
+  expect(hasOwnRun(wrapOutput({ result, text: `catalog  ${dryRun}\n${result}` }))).toBe(isOwn);
 });

@@ -1,7 +1,7 @@
 import type { Config } from '../../functions/contract/config.ts';
 import type { GdfOutput } from '../stage/actors/gdf.ts';
 import { type ProductOutput, wrapOutput } from './readings/reading.ts';
-import { hasGoodRow } from './readings/words.ts';
+import { hasBlockedRow, hasGoodRow, hasPlannedRow } from './readings/words.ts';
 import type { Command } from './story.ts';
 
 /** A datastore or cache of a deployment. */
@@ -27,6 +27,9 @@ export const extractShare = (
   const status = ran.status === 1 && hasGoodRow(share) ? 0 : ran.status;
   return { ...share, endedAt, status, result, shared: { endedAt, status: ran.status, result: ran.text } };
 };
+
+/** Whether a multi-cache restore has started a run for this cache that could change something. */
+export const hasOwnRun = (share: ProductOutput): boolean => hasPlannedRow(share) && !hasBlockedRow(share);
 
 /** A heading applies up to the next empty line. */
 const linesAbout = (text: string, cache: Named): string =>

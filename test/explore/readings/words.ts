@@ -152,6 +152,8 @@ const hasCell = (words: string, part: 'result' | 'text' = 'result'): Reading<boo
 
 export const hasGoodRow = anyOf([hasCell('accepted'), hasCell('passed|running since .*|restored at .*')]);
 export const hasRestoreRow = hasCell('restore');
+/** A blocker has stopped the run, for example because another restore had started first. */
+export const hasBlockedRow = hasCell('stopped, nothing changed');
 export const hasDownRow = hasCell('DOWN');
 /** The dry run has passed, so gdf goes on to start a run. */
 export const hasPlannedRow = hasCell('passed', 'text');
