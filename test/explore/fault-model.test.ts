@@ -71,6 +71,17 @@ test('ordinary stories contain the events of a normal year', () => {
   expect(events.filter((act) => !acts.includes(act))).toEqual([]);
 });
 
+test.each([
+  ['two', []],
+  ['sharded-spares', ['cluster-deleted', 'dynamodb-throttles-writes']],
+] as const)('ordinary stories in the shape %s often have faults that affect incidents', (shape, more) => {
+  const stories = draw({ shape })
+    .filter((chapters) => classify(chapters) === 'ordinary')
+    .map((chapters) => chapters.flatMap(({ steps }) => steps.map(({ act }) => act)));
+  const wanted = ['pager-rejects', 'pager-rejects-resolutions', 'pager-delays', 'redeploy', ...more];
+  expect(wanted.filter((act) => stories.filter((acts) => acts.includes(act)).length < 8)).toEqual([]);
+});
+
 test('every act of a saved story exists', () => {
   const steps = [...found, ...foundInCaches, ...openStories]
     .flatMap(({ sequence }) => chaptersOf(sequence))

@@ -16,6 +16,14 @@ const failing = (service: string, to: number): StoryOverrides => ({
 });
 const withoutJournal = failing('dynamodb', 30);
 
+/** A resolution arrives in minute 10, after the trigger that was sent after it. */
+const reordered: StoryOverrides = {
+  publications: [
+    { region: west, key: 'ALARM', state: 'ALARM', sentAt: 9.5 * minute, at: 9.5 * minute },
+    { region: west, key: 'ALARM', state: 'OK', sentAt: 9 * minute, at: 10 * minute },
+  ],
+};
+
 const [none, tooEarly] = ['none opens', 'it is resolved while the cache is down'];
 
 test.each<[kind: string, when: string, alerts: SeenAlert[], more: StoryOverrides]>([
@@ -24,6 +32,8 @@ test.each<[kind: string, when: string, alerts: SeenAlert[], more: StoryOverrides
   ['nothing', 'a second grouped incident takes over', [...grouped(9, 15), ...grouped(15, 26)], {}],
   ['nothing', "a dead man's switch stands in for checks that fail", deadMansSwitch(18, 26), withoutJournal],
   ['nothing', 'the page comes once SNS works', own(19, 26), failing('sns', 18)],
+  ['nothing', 'a reordered trigger is repeated', [...own(7, 10), ...own(13, 26)], reordered],
+  [tooEarly, 'it is not repeated', own(7, 10), reordered],
   [none, 'nobody is paged', [], {}],
   [none, 'the page is late', grouped(14, 26), {}],
   [none, 'the grouped incident lists only others', grouped(9, 26, ['carts', 'jobs']), {}],

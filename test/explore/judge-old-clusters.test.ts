@@ -65,6 +65,13 @@ const tasksOn = (host: string): StoryOverrides =>
 const emailed = { pages: [page(16, 'difference', { region: east, runbookSections: ['OldClusterInUse'] })] };
 const ofOtherCache = (to?: number) => ({ otherOldClusterAlerts: paged(16, to).oldClusterAlerts });
 
+/** The old cluster is deleted in minute 10, and a cluster with its ID is created in minute 20. */
+const recreated = (originalId: string, isByRestore: boolean): StoryOverrides => ({
+  originalId,
+  looks: looks.map((look) => (look.at >= 10 * minute && look.at < 20 * minute ? { ...look, otherClusters: [] } : look)),
+  restored: [{ at: 20 * minute, region: east, id: 'old', isWhole: false, corruption: undefined, isByRestore }],
+});
+
 const [noIncident, noStatus] = ['not by an incident', 'not by gdf status'];
 
 test.each<Row>([
@@ -74,6 +81,14 @@ test.each<Row>([
   ['only another incident is open', [written(5, 40), { alerts: incident(6, 60, { region: east }) }], [noIncident]],
   ["its page shares another cache's incident", [written(5, 40), emailed, ofOtherCache()], []],
   ['that incident is resolved', [written(5, 40), emailed, ofOtherCache(18)], [noIncident]],
+  [
+    'that incident is much older',
+    [written(5, 40), emailed, { otherOldClusterAlerts: paged(2).oldClusterAlerts }],
+    [noIncident],
+  ],
+  ['a pipeline has recreated the original cluster', [written(21, 60), recreated('old', false)], [noIncident]],
+  ['a restore has recreated it', [written(21, 60), recreated('old', true)], []],
+  ['a pipeline has created a cluster with another ID', [written(21, 60), recreated('first', false)], []],
   ['only that cache is paged', [written(5, 40), ofOtherCache()], [noIncident]],
   ['they stop before it is due', [written(5, 19)], []],
   ['it opens in time after the Region returns', [written(30, 60), failing('region-down', 30), paged(45)], []],

@@ -83,8 +83,8 @@ export const awaited = (story: Story, at = Number.MAX_VALUE): readonly Incident<
     (each) => each.at <= at && each.resolvedAt > at && isResolvable(story, each, at) && !isForgotten(story, each),
   );
 
-/** The time for a pass to detect a recovery, even one in another Region. */
-const RECOVERY_MS = 5 * MINUTE_MS;
+/** `MeasureBackups` looks for recoveries every five minutes, and a check must first record the end of an outage. */
+const RECOVERY_MS = 8 * MINUTE_MS;
 
 /** Each page that has joined an incident may wait for another recovery. */
 const isResolvable = (story: Story, incident: Incident<SeenAlert>, at: number): boolean =>

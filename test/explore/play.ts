@@ -456,7 +456,9 @@ const awaitOldClusters = async ({ stage, subjects, mover }: Run, owner: Owner): 
 /** The subjects of the last page and the open incidents. */
 const openIn = (story: Story): readonly string[] => {
   const last = findUnresolvedPage(story);
-  return [...(last ? [topicOf(last) ?? ''] : []), ...awaited(story).map(({ key }) => key)];
+  // The story must also wait for the incidents whose recovery has only just happened.
+  const incidents = awaited({ ...story, endedAt: Infinity });
+  return [...(last ? [topicOf(last) ?? ''] : []), ...incidents.map(({ key }) => key)];
 };
 
 const followNewest = async ({ story, reader }: StorySubject): Promise<void> => {

@@ -34,7 +34,7 @@ import { isAboutOldCluster, isAboutServices, parseAlert } from './pager.ts';
 import { listedIn } from './readings/pages.ts';
 import type { ProductOutput } from './readings/reading.ts';
 import { isEmptying, readDamage, recordIncidentCauses } from './record-incidents.ts';
-import { sentAlert, sentPage } from './sent.ts';
+import { isNotPagedNotice, sentAlert, sentPage } from './sent.ts';
 import { snapshotServices } from './services.ts';
 import { concerns } from './share.ts';
 import {
@@ -375,7 +375,7 @@ interface News {
 const recordUpdates = (stage: Stage, { story, wires }: News, entry: Entry): void => {
   const { kind, name, region = '', detail = {} } = entry;
   const of = (member: string): string => String(detail[member]);
-  const page = kind === 'page' && sentPage(stage.config, wires.pages, entry);
+  const page = kind === 'page' && !isNotPagedNotice(of('subject')) && sentPage(stage.config, wires.pages, entry);
   if (page && isAbout(stage, page)) story.pages.push({ ...page, truth: getTrueState(stage, story, region) });
   const isAlert = kind === 'notice' && name === deploymentNames(stage.config).pagerTopic;
   if (isAlert) recordAlert(stage, story, sentAlert(stage.config, wires.pages, entry));

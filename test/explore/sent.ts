@@ -36,6 +36,9 @@ export const sentPage = (config: Config, made: readonly Page[], entry: Entry): O
 /** The `Untold` state sends its own page if the closing function fails. */
 const isFromWorkflow = (subject: string): boolean => subject.endsWith('ended, and could not tell how');
 
+/** The other topics are told that the pager topic has rejected a page. They have already received that page. */
+export const isNotPagedNotice = (subject: string): boolean => subject.startsWith('NOT PAGED');
+
 /** A message to the pager, with the page that opens its incident. */
 export const sentAlert = (config: Config, made: readonly Page[], entry: Entry): SeenAlert => {
   const { text, ...alert } = parseAlert(entry);

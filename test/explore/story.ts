@@ -348,20 +348,32 @@ export const listPagingRegions = (story: Story, { at, canTell }: Snapshot): read
   );
 };
 
-/** The time until a function repeats the last of two messages that may have been reordered. */
-const REPEAT_MS = 3 * 60_000;
-
-/** The pager topic is rejecting a message that a function has sent, or has just reordered two with the same key. */
+/** The pager topic is rejecting a message that a function has sent, or has just reordered two. */
 const isPagerBehind = (story: Story, { at, region }: Paged): boolean => {
-  const rejectedFrom = faultsBetween(story, at, at).find((fault) => isA(fault, 'pagerRejects', region))?.at ?? Infinity;
-  const sent = story.publications.filter((each) => each.region === region && each.sentAt <= at);
-  const isOvertaken = ({ key, state, sentAt, at: arrivedAt = 0 }: Publication): boolean =>
-    arrivedAt > at - REPEAT_MS &&
-    sent.some(
-      (each) => each.key === key && each.state !== state && each.sentAt > sentAt && Number(each.at) < arrivedAt,
-    );
-  return sent.some((each) => (each.at === undefined ? each.sentAt >= rejectedFrom : isOvertaken(each)));
+  const from = faultsBetween(story, at, at).find((fault) => isA(fault, 'pagerRejects', region))?.at ?? Infinity;
+  return (
+    isReordered(story, { at, region }) ||
+    story.publications.some(
+      (each) => each.region === region && each.at === undefined && from <= each.sentAt && each.sentAt <= at,
+    )
+  );
 };
+
+/** The last of two messages is repeated in the first pass after two minutes, and may be delayed again. */
+const REPEAT_MS = 4 * 60_000;
+
+/** A message has just reached the pager after a later one with the same key and the opposite state. */
+export const isReordered = ({ publications }: Story, { at, region }: Paged): boolean =>
+  publications.some(
+    ({ at: lateAt = Infinity, ...late }) =>
+      late.region === region &&
+      lateAt <= at &&
+      lateAt > at - REPEAT_MS &&
+      publications.some(
+        (each) =>
+          each.key === late.key && each.state !== late.state && each.sentAt > late.sentAt && Number(each.at) < lateAt,
+      ),
+  );
 
 /** The time by which a Region's functions have been able to run, and to reach the pager, for `ms` without a break. */
 export const getPagingDeadline = (story: Story, { at, region }: Paged, ms: number): number =>

@@ -5,6 +5,7 @@ import {
   faultsBetween,
   formatStoryTime,
   isAttended,
+  isReordered,
   listPagingRegions,
   MINUTE_MS,
   type SeenAlert,
@@ -25,7 +26,7 @@ const HANDOVER_MS = 1.5 * MINUTE_MS;
 /**
  * A backed-up cache that is down always has an open incident: its own, a grouped one that lists it, or a dead man's
  * switch. This applies from the first page to the end of the outage. A page is not required while no
- * Region can send it, or during a planned move.
+ * Region can send it, during a planned move, or until a reordered message has been repeated.
  */
 export const incidentIsOpen = (story: Story): readonly Finding[] =>
   (story.isCache ? outagesOf(story) : []).flatMap((outage) => {
@@ -37,6 +38,7 @@ export const incidentIsOpen = (story: Story): readonly Finding[] =>
       if (listPagingRegions(story, look).length === 0 || isAttended(story, at)) pageableAt = at;
       const opened = incidents.filter((each) => each.at <= at);
       if (opened.some(({ resolvedAt }) => resolvedAt > at - HANDOVER_MS)) continue;
+      if (opened.some(({ region }) => isReordered(story, { at, region }))) continue;
       const wasPaged = opened.some((each) => each.at > pageableAt && !isSwitch(each));
       const isHindered = faultsBetween(story, pageableAt, at).some(({ hinders }) => hinders);
       if (!wasPaged && at <= pageableAt + (isHindered ? SWITCH_MS : PAGE_MS)) continue;
