@@ -3,6 +3,7 @@ import type { TaskResponse } from './contract/approval-response.ts';
 import type { ReconcileTrigger } from './contract/cross-region.ts';
 import type { Epoch } from './contract/epoch.ts';
 import type { FenceRequest, FenceResponse } from './contract/fence.ts';
+import type { EntryChanges, IncidentEntries } from './contract/incident-record.ts';
 import type {
   DatastoreLock,
   FailoverBlocker,
@@ -14,11 +15,13 @@ import type {
   ProbeMemory,
   ReconcileMemory,
 } from './contract/journal.ts';
+import type { Message } from './contract/message.ts';
 import type { Channel } from './contract/names.ts';
 import type { Page } from './contract/page.ts';
 import type { DatastoreName, Region } from './contract/region.ts';
 import type { SharedIncident } from './contract/shared-incidents.ts';
 import type { Credentials, TouchRequest, TouchResponse } from './contract/touch.ts';
+import type { Recoveries } from './contract/tracked-incidents.ts';
 import type { WitnessRequest, WitnessResponse } from './contract/witness.ts';
 import type {
   AlarmView,
@@ -239,7 +242,7 @@ export interface Secrets {
   readonly getCached?: (datastore: DatastoreName) => Credentials | undefined;
 }
 
-/** Sends pages to operators through SNS. */
+/** Sends pages to operators through SNS, and keeps the pager's incidents in sync with this Region's record of them. */
 export interface Pager {
   /**
    * Sends a page to every topic. Rejects unless the page was published to at least one topic that reaches its intended
@@ -248,8 +251,86 @@ export interface Pager {
   readonly page: (page: Page) => Promise<'NotPaged' | undefined>;
   /** Resolves the pager incident without notifying operators. */
   readonly resolve: (page: Page) => Promise<void>;
-  /** Sends a page like `page`, and returns the result for each topic. */
-  readonly test: (page: Page) => Promise<readonly { channel: Channel; failure: string | undefined }[]>;
+  /** Sends a page like `page` but does not record it, and returns the result for each topic. */
+  readonly test: (page: Page) => ReturnType<Topics['test']>;
+  /**
+   * Sends the triggers and resolutions that the pager topic has not accepted yet. Returns whether the record contains
+   * all that this function has sent. Never rejects.
+   */
+  readonly retry: (report?: PassReport) => Promise<boolean>;
+  /** Like `retry`, but makes no call unless this function has sent something that the record lacks. */
+  readonly flush: () => Promise<void>;
+  /** Resolves the incidents whose cause has ended. Never rejects. */
+  readonly resolveRecovered: (observers: readonly RecoveryObserver[]) => Promise<void>;
+  /** Lists the open incidents that cover several caches, oldest first. `regions` are the Regions of all caches. */
+  readonly listGroups: (regions: readonly Region[]) => Promise<readonly NonNullable<Page['group']>[]>;
+  /** Lists this Region's incidents that other pages may share. */
+  readonly listLeases: () => Promise<readonly SharedIncident[]>;
+  readonly renewLease: (dedupKey: string, lease: SharedIncident) => Promise<void>;
+}
+
+/** What a pass of `Reconcile` or `WatchCaches` has found. */
+export interface PassReport {
+  /** As Unix time in milliseconds. */
+  readonly startedAt: number;
+  readonly checks: ReadonlyMap<string, CacheCheck>;
+  /** The dedup keys that may have been paged without the journal. */
+  readonly mayBeOpen?: readonly string[];
+}
+
+export interface CacheCheck {
+  readonly isAvailable: boolean;
+  /** The outage record as the pass read it. */
+  readonly outage: Outage | undefined;
+}
+
+export interface RecoveryObserver {
+  readonly cache: string;
+  /** Called only if an incident is open. It gets the recoveries that the incidents are waiting for. */
+  readonly observe: (awaited: readonly string[]) => Recoveries | Promise<Recoveries>;
+}
+
+/** This Region's SNS topics. No call rejects. */
+export interface Topics {
+  /** Publishes to every topic. `isRecorded` means that a rejected trigger will be sent again. */
+  readonly page: (message: Message, options: { readonly isRecorded: boolean }) => Promise<Receipt>;
+  /** Publishes only to the pager topic. */
+  readonly notifyPager: (message: Message) => Promise<Receipt>;
+  /** Tells the other topics that the pager topic rejected a trigger. Returns whether any accepted that. */
+  readonly reportNotPaged: (
+    message: Message,
+    rejection: { readonly failure: unknown; readonly isRecorded: boolean },
+  ) => Promise<boolean>;
+  readonly test: (message: Message) => Promise<readonly { channel: Channel; failure: string | undefined }[]>;
+}
+
+export interface Receipt {
+  /** The error, if no topic that reaches the message's intended recipients accepted it. */
+  readonly failure?: unknown;
+  /** The dedup keys whose messages the pager topic rejected. */
+  readonly rejections: ReadonlySet<string>;
+  /** The other topics were told that the pager topic rejected the trigger. */
+  readonly isReported?: boolean;
+}
+
+/** The journal item with this Region's record of incidents. */
+export interface IncidentStore {
+  /** `write` returns false, and writes nothing, if one of its entries has changed since this read. */
+  readonly read: () => Promise<{
+    readonly entries: IncidentEntries;
+    readonly write: (changes: EntryChanges, signal: AbortSignal) => Promise<boolean>;
+  }>;
+  readonly readNote: (note: NoteKey) => Promise<string | undefined>;
+  /** Returns false, and writes nothing, if the note no longer contains `from`. */
+  readonly replaceNote: (
+    note: NoteKey,
+    change: { readonly from: string | undefined; readonly to: string },
+  ) => Promise<boolean>;
+}
+
+export interface NoteKey {
+  readonly partition: string;
+  readonly key: string;
 }
 
 /** The subscribers who receive the pages. */

@@ -19,7 +19,10 @@ interface ConditionalUpdate {
   readonly set?: string;
   readonly remove?: string;
   readonly condition: string;
+  /** The attributes whose names are not their placeholders. */
+  readonly names?: Readonly<Record<string, string>>;
   readonly values: Readonly<Record<string, unknown>>;
+  readonly signal?: AbortSignal;
 }
 
 /** The journal table in this Region. Items are read whole and validated against a schema. Updates are conditional. */
@@ -48,12 +51,12 @@ export const journalTable = (runtime: Runtime) => {
       await client(region).send(new PutItemCommand({ TableName, Item: toItem({ ...members, ...key }) }));
     },
 
-    /** Like `write`, but does nothing if the item exists and the given attribute no longer has the expected value. */
+    /** Like `write`, but returns false if the item exists and the given attribute no longer has the expected value. */
     replace: async (
       key: Key,
       members: object,
-      { member, expected: expectedValue }: { member: string; expected: unknown },
-    ): Promise<void> => {
+      { member, expected: expectedValue, signal }: { member: string; expected: unknown; signal?: AbortSignal },
+    ): Promise<boolean> => {
       const command = new PutItemCommand({
         TableName,
         Item: toItem({ ...members, ...key }),
@@ -61,11 +64,14 @@ export const journalTable = (runtime: Runtime) => {
         ExpressionAttributeNames: { '#member': member },
         ...(expectedValue !== undefined && { ExpressionAttributeValues: { ':was': toAttribute(expectedValue) } }),
       });
-      await ignoreError('ConditionalCheckFailedException', client(region).send(command));
+      return isWritten(client(region).send(command, { abortSignal: signal }));
     },
 
     /** An atomic compare-and-set. Returns false if the condition failed and nothing was written. */
-    change: async (key: Key, { set, remove, condition, values }: ConditionalUpdate): Promise<boolean> => {
+    change: async (
+      key: Key,
+      { set, remove, condition, names, values, signal }: ConditionalUpdate,
+    ): Promise<boolean> => {
       const update = [set && `SET ${set}`, remove && `REMOVE ${remove}`].filter(Boolean).join(' ');
       const definedValues = Object.entries(values).filter(([, value]) => value !== undefined);
       const command = new UpdateItemCommand({
@@ -75,7 +81,10 @@ export const journalTable = (runtime: Runtime) => {
         ConditionExpression: condition,
         // Every attribute name uses a placeholder, because many of them are reserved words in DynamoDB.
         ExpressionAttributeNames: Object.fromEntries(
-          [...`${update} ${condition}`.matchAll(/#(\w+)/g)].map(([placeholder, name]) => [placeholder, name ?? '']),
+          [...`${update} ${condition}`.matchAll(/#(\w+)/g)].map(([placeholder, name = '']) => [
+            placeholder,
+            names?.[name] ?? name,
+          ]),
         ),
         ...(definedValues.length > 0 && {
           ExpressionAttributeValues: Object.fromEntries(
@@ -83,7 +92,10 @@ export const journalTable = (runtime: Runtime) => {
           ),
         }),
       });
-      return (await ignoreError('ConditionalCheckFailedException', client(region).send(command))) !== undefined;
+      return isWritten(client(region).send(command, { abortSignal: signal }));
     },
   };
 };
+
+const isWritten = async (call: Promise<unknown>): Promise<boolean> =>
+  (await ignoreError('ConditionalCheckFailedException', call)) !== undefined;

@@ -46,10 +46,6 @@ export const failFastJournal: Adapter<Journal> = (runtime) => {
   });
 };
 
-/** For a function that has access to the journal only if its stack has room for the permissions. */
-export const optionalJournal: Adapter<Journal | undefined> = (runtime) =>
-  runtime.settings.journalTable === undefined ? undefined : failFastJournal(runtime);
-
 const createJournal = (runtime: Runtime, table: ReturnType<typeof journalTable>): Journal => {
   const getIncidentKey = (datastore: string) => ({ datastore, item: 'incident' });
 
@@ -185,11 +181,11 @@ const createJournal = (runtime: Runtime, table: ReturnType<typeof journalTable>)
     },
 
     readProbe: (datastore) => table.read({ datastore, item: 'probe' }, ProbeMemory),
-    writeProbe: (state, previousState) =>
-      table.replace({ datastore: state.datastore, item: 'probe' }, state, {
+    writeProbe: async (state, previousState) =>
+      void (await table.replace({ datastore: state.datastore, item: 'probe' }, state, {
         member: 'lookedAt',
         expected: previousState?.lookedAt,
-      }),
+      })),
     readAddress: async (datastore, region) =>
       (await table.read({ datastore, item: `address#${region}` }, Address))?.address,
     writeAddress: (datastore, region, address) => table.write({ datastore, item: `address#${region}` }, { address }),

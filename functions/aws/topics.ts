@@ -7,14 +7,11 @@ import { sanitiseLine } from '../contract/sanitise-line.ts';
 import { variables } from '../contract/settings.ts';
 import type { Adapter, Runtime } from '../middleware/runtime.ts';
 import { requireSetting } from '../middleware/settings.ts';
-import type { Pager } from '../ports.ts';
+import type { Topics } from '../ports.ts';
 import { describeError } from '../shared/errors.ts';
 import { withFullStop } from '../shared/sentence.ts';
 import { createClientCache } from './clients.ts';
 import { formatCompositeTest, formatForChat, formatForPager, formatPlain, type SnsMessage } from './page-formats.ts';
-
-/** The `Pager` port, for pages that have already been rendered as text. */
-type Topics = { readonly [Call in keyof Pager]: (message: Message) => ReturnType<Pager[Call]> };
 
 /** The result of publishing to one topic, with the error if SNS rejected the message. */
 interface PublishResult {
@@ -55,24 +52,34 @@ export const topics: Adapter<Topics> = (runtime) => {
     chat: [formatForChat(message, config.runbook)],
   });
 
+  const reportNotPaged: Topics['reportNotPaged'] = async (message, { failure, isRecorded }) => {
+    const notice = buildNotPagedNotice(message, { config, region, reason: describeError(failure), isRecorded });
+    return (await send(formatAll(notice))).some((result) => !result.failure);
+  };
+
   return {
-    page: async (message) => {
+    page: async (message, { isRecorded }) => {
       const results = await send(formatAll(message));
+      const { toOpen } = message.pager;
+      const rejections = listRejectedKeys(message, results);
       const wasAccepted = (channel: Channel): boolean =>
         results.some((result) => result.channel === channel) && !findFailure(results, channel);
+      const isPaged = toOpen && listChannels(runtime).includes('pager') && !rejections.has(toOpen.key);
       // A chat message does not open an incident.
-      if (!wasAccepted('plain') && !wasAccepted(message.pager.toOpen ? 'pager' : 'chat'))
-        throw findFailure(results, 'plain');
-      const pagerFailure = message.pager.toOpen && findFailure(results, 'pager');
-      if (pagerFailure)
-        await send(formatAll(buildNotPagedNotice(message, { config, region, reason: describeError(pagerFailure) })));
+      if (!wasAccepted('plain') && !(toOpen ? isPaged : wasAccepted('chat')))
+        return { failure: findFailure(results, 'plain'), rejections };
+      const isReported =
+        toOpen &&
+        rejections.has(toOpen.key) &&
+        (await reportNotPaged(message, { failure: findFailure(results, 'pager'), isRecorded }));
       runtime.log.info(pagedLogLine, { subject: message.subject, clients: message.body.split('\n', 1).join() });
-      return pagerFailure ? 'NotPaged' : undefined;
+      return { rejections, isReported };
     },
-    resolve: async (message) => {
-      const failure = findFailure(await send({ pager: formatAll(message).pager }), 'pager');
-      if (failure) throw failure;
+    notifyPager: async (message) => {
+      const results = await send({ pager: formatAll(message).pager });
+      return { failure: findFailure(results, 'pager'), rejections: listRejectedKeys(message, results) };
     },
+    reportNotPaged,
     test: async (message) => {
       const messagesByChannel = formatAll(message);
       const compositeMessages = config.fewerWakes ? [formatCompositeTest(getSendContext())] : [];
@@ -85,23 +92,39 @@ export const topics: Adapter<Topics> = (runtime) => {
   };
 };
 
+/** The pager topic's results are in the order of `formatForPager`. */
+const listRejectedKeys = ({ pager }: Message, results: readonly PublishResult[]): ReadonlySet<string> => {
+  const pagerResults = results.filter(({ channel }) => channel === 'pager');
+  return new Set([pager.toOpen?.key ?? [], pager.toResolve].flat().filter((_, index) => pagerResults[index]?.failure));
+};
+
 const findFailure = (results: readonly PublishResult[], channel: Channel): unknown =>
   results.find((result) => result.channel === channel && result.failure)?.failure;
+
+interface Rejection {
+  readonly config: Audience;
+  readonly region: Region;
+  readonly reason: string;
+  readonly isRecorded: boolean;
+}
 
 /**
  * Builds the notice for the other topics that publishing to the pager topic failed. The notice is not sent to the
  * pager.
  */
-export const buildNotPagedNotice = (
+const buildNotPagedNotice = (
   { subject, chat: { thread } }: Message,
-  { config, region, reason }: { readonly config: Audience; readonly region: Region; readonly reason: string },
+  { config, region, reason, isRecorded }: Rejection,
 ): Message => {
+  const outlook = isRecorded
+    ? 'It is sent again every minute, until the topic accepts it or its cause ends.'
+    : 'It could not be recorded, so it may not be sent again.';
   const body = [
     `The pager probably did not alert anyone to this page: ${withFullStop(subject)}`,
     'Contact the on-call engineer.',
     '',
     withFullStop(`The pager topic in ${region} did not accept it: ${sanitiseLine(reason)}`),
-    print(config, advice`The page will not be resent. Fix the topic, then test it: ${gdf('ready --page')}`),
+    print(config, advice`${outlook} Fix the topic, then test it: ${gdf('ready --page')}`),
     '',
     print(config, advice`Runbook: ${runbookSection('Test the pages')}`),
   ].join('\n');

@@ -1,8 +1,8 @@
 import * as z from 'zod';
-import { Instant } from './region.ts';
+import { Instant, type Region } from './region.ts';
 
 /** An open pager incident that covers the outages of several caches in one Region. */
-const GroupedIncident = z.object({
+export const GroupedIncident = z.object({
   /** Identifies the incident in its dedup key and in the subjects of its pages. */
   since: Instant,
   /** The `downSince` of each listed cache. A later outage of the same cache is not part of the incident. */
@@ -10,5 +10,18 @@ const GroupedIncident = z.object({
 });
 export type GroupedIncident = z.infer<typeof GroupedIncident>;
 
-/** The journal record for the caches in one Region, oldest first. It is only read by the Region that writes it. */
+/** The note in which 0.8.0 and older keep the incidents for the caches in one Region, oldest first. */
 export const GroupedIncidents = z.array(GroupedIncident);
+
+interface GroupScope {
+  /** The Region of the affected caches. */
+  readonly remoteRegion: Region;
+  /** The deployment's name. Several deployments may share a pager. */
+  readonly deployment: string | undefined;
+}
+
+export const getGroupedAlertKey = (scope: GroupScope, { since }: GroupedIncident): `ALARM/${string}` =>
+  `ALARM/${buildScopedKey(scope, since)}`;
+
+export const buildScopedKey = ({ remoteRegion, deployment }: GroupScope, time: string | undefined): string =>
+  [remoteRegion, time, deployment].filter(Boolean).join('/');

@@ -1,5 +1,6 @@
 import type { Advice } from './advice.ts';
 import type { AvailabilityVerdict } from './availability.ts';
+import type { GroupedIncident } from './grouped-incidents.ts';
 import type { GameDayPause } from './journal.ts';
 import type { PageCommand, PageRequest, Resolver } from './message.ts';
 import type { Region } from './region.ts';
@@ -89,11 +90,16 @@ export interface Page {
    */
   readonly opensKey?: AlertKey | undefined;
   readonly resolvesKeys?: readonly (AlertKey | RunAlertKey)[];
-  /**
-   * What resolves the incident. By default, a later page does if there is an `opensKey`, and otherwise an operator. A
-   * page with a `Recovery` must be sent through `trackIncidents`.
-   */
+  /** What resolves the incident. By default, a later page does if there is an `opensKey`, and otherwise an operator. */
   readonly resolvedBy?: Resolver | undefined;
+  /** The cache whose `Recovery` resolves the incident, if that is a datastore's backups. */
+  readonly recoveryOf?: string | undefined;
+  /** When the outage or problem began, if it has no incident yet. An older one with this dedup key is stale. */
+  readonly problemSince?: string | undefined;
+  /** The deadline of an approval request, after which its incident is no longer opened. */
+  readonly expiresAt?: string;
+  /** The outages that the incident lists, and the Region of their caches. */
+  readonly group?: GroupedIncident & { readonly region: Region };
   /** Whether the page opens an incident. By default, this depends on `opensKey` and the kind of page. */
   readonly opensIncident?: boolean;
   /** Makes the dedup key unique for a page without `opensKey`. Defaults to the execution name. */

@@ -16,7 +16,10 @@ import { Instant } from './region.ts';
 export const Recovery = z.enum(['backup', 'keys', 'pruning', 'restore', 'cutover', 'writes', 'test', 'publication']);
 export type Recovery = z.infer<typeof Recovery>;
 
-/** An incident whose page is sent only once, such as a run's. The journal keeps its dedup key. */
+/** The last time at which each recovery is known to have happened. */
+export type Recoveries = Readonly<Partial<Record<Recovery, string | undefined>>>;
+
+/** An incident that waits for a recovery, in the note that 0.8.0 reads. */
 export const TrackedIncident = z.object({
   /** The dedup key, without its cache and Region. */
   key: z.string(),

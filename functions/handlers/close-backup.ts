@@ -1,5 +1,4 @@
 import { bus } from '../aws/bus.ts';
-import { optionalJournal } from '../aws/journal.ts';
 import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backup-ports.ts';
 import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-rejected.ts';
@@ -18,22 +17,18 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, throwIfPageFailed } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import { resolveEndedIncidents, type TrackingPorts, trackIncidents } from '../paging/io/tracked-incidents.ts';
 import { describeCaughtError } from '../shared/errors.ts';
 import { withFullStop } from '../shared/sentence.ts';
 
-type HandlerPorts = Pick<BackupPorts, 'bus' | 'snapshots'> & TrackingPorts;
+type HandlerPorts = Pick<BackupPorts, 'bus' | 'clock' | 'log' | 'pager' | 'snapshots'>;
 
 /**
  * Task state `CloseBackup`: emits the result as an event, and pages if the backup failed or is suspect. A good
  * backup resolves the incidents of earlier ones. Safe to retry.
  */
 export const closeBackup =
-  (ports: HandlerPorts, settings: Settings) =>
+  ({ bus, clock, log, pager, snapshots }: HandlerPorts, { region, config }: Settings) =>
   async ({ state, execution }: CloseBackupInput): Promise<BackupReport | RejectedRunOutput> => {
-    const { bus, clock, log, snapshots } = ports;
-    const { region, config } = settings;
-    const pager = trackIncidents(ports, settings);
     const { backup, cache = 'a cache', error } = state;
     if (!backup) {
       const run = { workflow: names.backup, cache, region, execution, error };
@@ -63,10 +58,7 @@ export const closeBackup =
       ...(error && !state.manifest && !isUnexpectedFailure && { leftover: () => snapshots.remove(backup.name) }),
     });
     throwIfPageFailed(failed);
-    await resolveEndedIncidents(ports, settings, {
-      datastore: report.cache,
-      observe: () => getBackupRecoveries(report),
-    });
+    await pager.resolveRecovered([{ cache: report.cache, observe: () => getBackupRecoveries(report) }]);
     return withSummary(formatBackupSummary(report), report);
   };
 
@@ -103,9 +95,5 @@ const buildBackupReport = (
     : { ...completedReport, outcome: 'doubtful', reason: suspectReason };
 };
 
-export const closeBackupStep = step(
-  CloseBackupInput,
-  { bus, clock, journal: optionalJournal, log, pager, snapshots },
-  closeBackup,
-);
+export const closeBackupStep = step(CloseBackupInput, { bus, clock, log, pager, snapshots }, closeBackup);
 export const handler = toLambdaHandler(closeBackupStep);

@@ -17,7 +17,6 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import { trackIncidents } from '../paging/io/tracked-incidents.ts';
 import { isGameDayPausing } from '../paging/lead/game-day.ts';
 import { buildRunOutcomePage, type OutcomePageInput, wasWritable } from '../paging/pages/run-outcome.ts';
 import { getRunSuppressionReason } from '../paging/should-page.ts';
@@ -55,11 +54,7 @@ export const closeIncident =
     const isPaged = suppressionReason === undefined;
     const { notified, failed } = await notifyAll(log, {
       ...(isPaged && {
-        people: () =>
-          pageOutcome(
-            { ...ports, pager: trackIncidents(ports, { config }) },
-            { state, outcome, otherRegions, dns, ...settings },
-          ),
+        people: () => pageOutcome(ports, { state, outcome, otherRegions, dns, ...settings }),
       }),
       machines: () => bus.emit({ type: 'Failover Closed', detail: { ...outcome, execution: run.execution.id } }),
       journal: async () => {

@@ -26,7 +26,6 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce, throwIfPageFailed } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import { resolveEndedIncidents, trackIncidents } from '../paging/io/tracked-incidents.ts';
 
 type HandlerPorts = Pick<BackupPorts, 'bus' | 'clock' | 'executions' | 'journal' | 'log' | 'objects' | 'pager'>;
 
@@ -37,9 +36,8 @@ type HandlerPorts = Pick<BackupPorts, 'bus' | 'clock' | 'executions' | 'journal'
 export const closeRestore =
   (ports: HandlerPorts, settings: Settings) =>
   async ({ state, execution: id }: CloseRestoreInput): Promise<RestoreReport | RejectedRunOutput> => {
-    const { bus, clock, journal, log } = ports;
+    const { bus, clock, journal, log, pager } = ports;
     const { region, config } = settings;
-    const pager = trackIncidents(ports, settings);
     const { restore, error } = state;
     if (!restore) {
       const { cache = 'a cache', dryRun } = state;
@@ -94,10 +92,7 @@ export const closeRestore =
       ...(hasRestoreProvenCache({ ...state, restore }) && { proof: () => saveProof(ports, settings, report) }),
     });
     throwIfPageFailed(failed);
-    await resolveEndedIncidents(ports, settings, {
-      datastore: cache,
-      observe: () => getRestoreRecoveries(report, state),
-    });
+    await pager.resolveRecovered([{ cache, observe: () => getRestoreRecoveries(report, state) }]);
     return withSummary(formatRestoreSummary(report), report);
   };
 

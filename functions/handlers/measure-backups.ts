@@ -20,7 +20,7 @@ import type { Settings } from '../contract/settings.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { pager } from '../paging/io/pager.ts';
+import { putOnlyPager } from '../paging/io/pager.ts';
 import { shareIncidents } from '../paging/io/shared-incidents.ts';
 import type { Ports } from '../ports.ts';
 import { settleAll } from '../state/io/settle-all.ts';
@@ -42,10 +42,15 @@ export const measureBackups =
     const passPorts = { ...ports, prerequisites: shareReads(ports.prerequisites) };
     const sharedIncidents = shareIncidents(ports, settings, passIntervalMs);
     return settleAll(caches, (name, cache) =>
-      checkRestoreReadiness(passPorts, settings, { name, cache, isOnDemand: isForced, sharedIncidents }).finally(() =>
-        resolveRunIncidents(ports, settings, name),
-      ),
-    );
+      checkRestoreReadiness(passPorts, settings, { name, cache, isOnDemand: isForced, sharedIncidents }),
+    ).finally(async () => {
+      await ports.pager.flush();
+      await resolveRunIncidents(
+        ports,
+        settings,
+        caches.map(([name]) => name),
+      );
+    });
   };
 
 export const measureBackupsStep = step(
@@ -59,7 +64,7 @@ export const measureBackupsStep = step(
     log,
     meter,
     objects,
-    pager,
+    pager: putOnlyPager,
     parameters,
     prerequisites,
     secrets,

@@ -14,7 +14,7 @@ import { checkOnce, type ProbeTarget } from '../health/io/probe.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { pager } from '../paging/io/pager.ts';
+import { putOnlyPager } from '../paging/io/pager.ts';
 import { shareIncidents } from '../paging/io/shared-incidents.ts';
 import type { Ports } from '../ports.ts';
 import { watchPasses } from '../reconcile/io/watch-passes.ts';
@@ -88,8 +88,11 @@ export const probe =
       ),
     );
     const watchContext = { deployment: config, sharedIncidents: shareIncidents(ports, { config, region }) };
-    if (scheduledAt !== undefined)
-      await Promise.all(datastores.map((target) => watchPasses(ports, { ...target, ...watchContext })));
+    if (scheduledAt !== undefined) {
+      const overdue = await Promise.all(datastores.map((target) => watchPasses(ports, { ...target, ...watchContext })));
+      // Otherwise, nothing would resend the page that says that `Reconcile` has stopped.
+      if (config.pager) await (overdue.includes(true) ? ports.pager.retry() : ports.pager.flush());
+    }
     return checkCount;
   };
 
@@ -211,7 +214,19 @@ const startOutageRun = async (
 
 export const probeStep = step(
   Input,
-  { clock, executions, functions, journal, log, meter, pager, parameters, queue, secrets: cachingSecrets, topology },
+  {
+    clock,
+    executions,
+    functions,
+    journal,
+    log,
+    meter,
+    pager: putOnlyPager,
+    parameters,
+    queue,
+    secrets: cachingSecrets,
+    topology,
+  },
   probe,
 );
 export const handler = toLambdaHandler(probeStep);

@@ -20,9 +20,9 @@ import { observeDatastore } from '../health/io/gather.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
-import { listIncidentsForOtherRegions } from '../paging/io/incident-leases.ts';
-import { pager } from '../paging/io/pager.ts';
-import { shareIncidents } from '../paging/io/shared-incidents.ts';
+import { createPassFinisher } from '../paging/io/finish-pass.ts';
+import { scheduledPager } from '../paging/io/pager.ts';
+import { listIncidentsForOtherRegions, shareIncidents } from '../paging/io/shared-incidents.ts';
 import { sendTestPage } from '../paging/io/test-page.ts';
 import { buildReconcileFailingPage } from '../paging/pages/unavailable.ts';
 import { buildPrimaryRow } from '../paging/primary-row.ts';
@@ -32,7 +32,7 @@ import { logPageFailure } from '../reconcile/io/page-outage.ts';
 import { reconcileDatastore } from '../reconcile/io/reconcile.ts';
 import { recordReconcilePass } from '../reconcile/io/watch-passes.ts';
 import { getOutagePageDelayMs, preferredRegionPageDelayMs } from '../reconcile/outage-ongoing.ts';
-import type { FailureStreak, Pass, ReconcilePorts } from '../reconcile/pass.ts';
+import type { FailureStreak, Pass, PassFindings, ReconcilePorts } from '../reconcile/pass.ts';
 import { addFailedPass } from '../reconcile/pass-state.ts';
 import { buildRegionInfo } from '../reconcile/region-info.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../shared/call-result.ts';
@@ -48,6 +48,9 @@ import { listDatastoresInRegion } from '../state/observation.ts';
  */
 export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   const failures = new Map<string, FailureStreak>();
+  const localDatastores = listDatastoresInRegion(settings.config, settings.region);
+  const caches = localDatastores.map(([name]) => name);
+  const finishPass = createPassFinisher(ports, { ...settings, name: 'Reconcile', caches, alert: 'HELP' });
   const runPass = async (pass: Pass): Promise<string> => {
     const { name } = pass;
     const failureStreak = failures.get(name);
@@ -105,11 +108,18 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
         now: ports.clock.now().getTime(),
       });
     }
-    const datastores = listDatastoresInRegion(settings.config, settings.region).filter(
+    const datastores = localDatastores.filter(
       ([name]) => requestedDatastore === undefined || name === requestedDatastore,
     );
-    const invocation = { settings, requestId, isFollowUp, sharedIncidents: shareIncidents(ports, settings) };
-    return settleAll(datastores, (name, datastore) => runPass({ ...invocation, name, datastore }));
+    // With `backupsOnly`, this function may not write to the journal.
+    if (datastores.length === 0) return {};
+    const startedAt = ports.clock.now().getTime();
+    const findings: PassFindings = { checks: new Map(), recoveries: [] };
+    const invocation = { settings, requestId, isFollowUp, findings, sharedIncidents: shareIncidents(ports, settings) };
+    return settleAll(datastores, (name, datastore) => runPass({ ...invocation, name, datastore })).finally(async () => {
+      await finishPass({ startedAt, checks: findings.checks });
+      await ports.pager.resolveRecovered(findings.recoveries);
+    });
   };
 };
 
@@ -172,7 +182,7 @@ export const reconcileStep = step(
     journal,
     log,
     monitoring,
-    pager,
+    pager: scheduledPager,
     parameters,
     records,
     secrets: cachingSecrets,

@@ -13,7 +13,7 @@ import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { requireSetting } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
-import { pager } from '../paging/io/pager.ts';
+import { restartPager } from '../paging/io/pager.ts';
 import { listServiceCaches, pruneRestartRecord } from '../restart/changes.ts';
 import { pageServices } from '../restart/io/page-services.ts';
 import type { RestartPass, RestartPorts } from '../restart/io/pass.ts';
@@ -52,7 +52,7 @@ export const restart =
       await ports.clock.sleep(Math.max(0, batch.until - ports.clock.now().getTime()) + 10);
       await restartServices(ports, pass, listServiceCaches(batch.services));
     }
-    if (!detail) await pageServices(ports, pass, await watchServices(ports, pass));
+    if (!detail) await pageServices(ports, pass, await watchServices(ports, pass)).finally(ports.pager.flush);
     // The `services-unwatched` alarm fires if this persists.
     if (failures.length > 0) throw new Error(`a host could not be read: ${failures.slice(0, 3).join('; ')}`);
     return {};
@@ -60,7 +60,7 @@ export const restart =
 
 export const restartStep = step(
   Input,
-  { clock, ecs, log, pager, parameters, restartJournal, restarts, runs, topology: singleAttemptTopology },
+  { clock, ecs, log, pager: restartPager, parameters, restartJournal, restarts, runs, topology: singleAttemptTopology },
   restart,
 );
 export const handler = toLambdaHandler(restartStep);

@@ -22,8 +22,10 @@ import type { Settings } from '../contract/settings.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { pager } from '../paging/io/pager.ts';
+import { createPassFinisher } from '../paging/io/finish-pass.ts';
+import { scheduledPager } from '../paging/io/pager.ts';
 import { shareIncidents } from '../paging/io/shared-incidents.ts';
+import type { CacheCheck } from '../ports.ts';
 import { settleAll } from '../state/io/settle-all.ts';
 
 const Input = z.object({});
@@ -34,18 +36,23 @@ const Input = z.object({});
  */
 export const watchCaches = (ports: WatchPorts, settings: Settings) => {
   const memory = createOutageMemory(ports);
+  const caches = listRegionCaches(settings.config, settings.region);
+  const watched = caches.flatMap(([name]) => (getBackedUpEntry(settings, name).kind === 'cache' ? name : []));
+  const finishPass = createPassFinisher(ports, { ...settings, name: 'WatchCaches', caches: watched, alert: 'ALARM' });
   return (): Promise<Record<string, string>> => {
     const sharedPorts = { ...ports, journal: memory.journal, restores: memoiseRestoreLists(ports.restores) };
-    const caches = listRegionCaches(settings.config, settings.region);
+    const [startedAt, checks] = [ports.clock.now().getTime(), new Map<string, CacheCheck>()];
     const isGrouped = settings.config.fewerWakes === 'grouped' && caches.length > 1;
     const batch: PageBatch | undefined = isGrouped ? { outages: [], timeouts: [], moves: [] } : undefined;
     const sharedIncidents = shareIncidents(ports, settings);
     return settleAll(caches, (name) => {
       const cacheEntry = getBackedUpEntry(settings, name);
       return cacheEntry.kind === 'cache'
-        ? watchCache(sharedPorts, { ...cacheEntry, config: settings.config, batch, memory, sharedIncidents })
+        ? watchCache(sharedPorts, { ...cacheEntry, config: settings.config, batch, memory, sharedIncidents, checks })
         : keepTouchCacheWarm(sharedPorts, cacheEntry);
-    }).finally(() => batch && pageBatch(ports, settings, batch));
+    })
+      .finally(() => batch && pageBatch(ports, settings, batch))
+      .finally(() => finishPass({ startedAt, checks }));
   };
 };
 
@@ -58,7 +65,7 @@ export const watchCachesStep = step(
     journal: failFastJournal,
     log,
     objects,
-    pager,
+    pager: scheduledPager,
     parameters,
     records,
     restartJournal,

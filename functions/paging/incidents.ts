@@ -26,19 +26,25 @@ const urgentKinds: readonly PageKind[] = [
 /** Returns the incidents that a page opens and resolves. Pure. */
 export const getPageIncidents = (page: Page): IncidentChanges => {
   const { kind, caches, datastore = caches ? multiCacheKey : 'unknown', region, opensKey, resolvesKeys = [] } = page;
-  const toDedupKey = (alert: string): string => `failover/${datastore}/${region}/${alert}`;
-  const toResolve = resolvesKeys.map(toDedupKey);
+  const toResolve = resolvesKeys.map((alert) => toDedupKey({ datastore, region }, alert));
   if (!(page.opensIncident ?? (opensKey !== undefined || urgentKinds.includes(kind)))) return { toResolve };
   const { resolvedBy: closedBy = opensKey === undefined ? 'person' : 'page' } = page;
-  return { toOpen: { key: toDedupKey(opensKey ?? getRunAlertKey(page)), closedBy }, toResolve };
+  return { toOpen: { key: toDedupKey({ datastore, region }, opensKey ?? getRunAlertKey(page)), closedBy }, toResolve };
+};
+
+export const toDedupKey = (
+  { datastore, region }: Readonly<Record<'datastore' | 'region', string>>,
+  alert: string,
+): string => `failover/${datastore}/${region}/${alert}`;
+
+export const parseDedupKey = (key: string): Readonly<Record<'datastore' | 'alert', string>> => {
+  const [, datastore = '', , ...alert] = key.split('/');
+  return { datastore, alert: alert.join('/') };
 };
 
 /** The key is unique per run, so that an incident left open by mistake cannot suppress the next run's page. */
-export const getRunAlertKey = ({
-  kind,
-  execution,
-  occasion = execution && parseExecutionName(execution),
-}: Page): string => (occasion ? `${kind.toUpperCase()}/${occasion}` : kind.toUpperCase());
+const getRunAlertKey = ({ kind, execution, occasion = execution && parseExecutionName(execution) }: Page): string =>
+  occasion ? `${kind.toUpperCase()}/${occasion}` : kind.toUpperCase();
 
 /**
  * An approval request outside an outage has no end-of-outage page. Its run waits for the response, so any later page
@@ -110,7 +116,7 @@ export const listOpenIncidents = (outage: Outage | undefined): readonly AlertKey
   outage?.incidents?.filter(isOutageAlert) ??
   (outage ? listPagesSinceEnd(outage).map(({ topic }) => toAlertName(topic)) : []);
 
-const isOutageAlert = (key: string): key is AlertKey => /^(ALARM|APPROVE|HELD|HELP|SEPARATE)(\/|$)/.test(key);
+export const isOutageAlert = (key: string): key is AlertKey => /^(ALARM|APPROVE|HELD|HELP|SEPARATE)(\/|$)/.test(key);
 
 /** These pages are also sent when there was no outage. */
 const plannedCutoverKinds: readonly PageKind[] = ['switchedOver', 'restored', 'ledTo'];

@@ -32,7 +32,7 @@ export interface SharedIncidents {
    * Call this in every later pass that finds the symptom. Renews the lease of its own incident. Returns false if it
    * relies on an incident that is no longer seen to be open. Never rejects.
    */
-  readonly confirm: (symptom: Symptom) => Promise<boolean>;
+  readonly confirm: (symptom: Symptom, dedupKey: string | undefined) => Promise<boolean>;
 }
 
 interface Evidence {
@@ -76,18 +76,6 @@ export const forNextPage = (symptom: Symptom): Symptom =>
 
 const withoutOtherRegions = (symptom: Symptom): Symptom =>
   symptom.cause.scope === 'deployment' ? { ...symptom, cause: { ...symptom.cause, scope: 'region' } } : symptom;
-
-/** Adds or renews a lease, and drops those that have expired. */
-export const withLease = (
-  open: readonly SharedIncident[],
-  lease: SharedIncident,
-  now: number,
-): readonly SharedIncident[] => [
-  ...open.filter(
-    ({ cause, cache, expiresAt }) => (cause !== lease.cause || cache !== lease.cache) && Date.parse(expiresAt) > now,
-  ),
-  lease,
-];
 
 /** Enough to query a cold function in another Region, publish the page, and write the lease. */
 const turnMs = 4000;

@@ -5,7 +5,7 @@ import type { Settings } from '../contract/settings.ts';
 import type { Topic } from '../paging/outage-log.ts';
 import type { Page } from '../paging/pages/page.ts';
 import type { SharedIncidents } from '../paging/shared-incidents.ts';
-import type { Ports } from '../ports.ts';
+import type { CacheCheck, Ports, RecoveryObserver } from '../ports.ts';
 import type { Problem } from '../problems/problem.ts';
 import type { PlainParameterComparison } from '../publication/plain-copies.ts';
 import type { Releases } from '../state/releases.ts';
@@ -25,6 +25,13 @@ export interface Pass {
   /** Set if the previous passes failed. */
   readonly failureStreak?: FailureStreak | undefined;
   readonly sharedIncidents?: SharedIncidents | undefined;
+  readonly findings?: PassFindings;
+}
+
+/** What all the passes of an invocation have found, so that the record of incidents is not read for each datastore. */
+export interface PassFindings {
+  readonly checks: Map<string, CacheCheck>;
+  readonly recoveries: RecoveryObserver[];
 }
 
 /** The state of a pass after observing. */

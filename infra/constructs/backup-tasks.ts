@@ -5,6 +5,7 @@ import { sharesIncidents } from '../../functions/contract/shared-incidents.ts';
 import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
 import type { Grants } from './grants/all-grants.ts';
 import type { BackupGrants } from './grants/backups.ts';
+import { listIncidentGrants } from './grants/journal.ts';
 import { loadBackupsWithLogs, readClustersAndTags } from './grants/preserved-settings.ts';
 import { hasRoom, isLarge } from './grants/resource-scope.ts';
 import { listLocalCaches, type RegionContext } from './region-context.ts';
@@ -65,6 +66,7 @@ export const createBackupTasks = (scope: Construct, { context, grants }: TaskPro
       grants.removeSnapshots,
       // Without the journal, an operator resolves the incident of a failed or suspect backup.
       ...(context.config.pager && hasRoom(context) ? [grants.readJournal, grants.putJournalItems] : []),
+      ...listIncidentGrants(context, grants),
     ]),
   };
 };

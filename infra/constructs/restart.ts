@@ -11,6 +11,7 @@ import type { Paging } from './alarms/common.ts';
 import { addMonitorHealthAlarm } from './alarms/monitor-health.ts';
 import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
 import type { GrantProps } from './grants/all-grants.ts';
+import { listIncidentGrants } from './grants/journal.ts';
 import { hasRoom } from './grants/resource-scope.ts';
 import { createArnBuilder, type RegionContext } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
@@ -42,6 +43,7 @@ export class Restart extends Construct {
         allow.recordRestarts,
         ...(hasRoom(context) ? [allow.listMoves, allow.queryOtherRestarts] : []),
         allow.publishPages,
+        ...listIncidentGrants(context, allow),
       ],
     });
     // CloudFormation generates a new role name each time it creates the function.

@@ -146,6 +146,12 @@ const smallPorts = ({ hooks, reality, ...stage }: Omit<Stage, 'ports'>) =>
       resolve: (page) =>
         hooks.around('pager.resolve', () => void stage.resolved.push(...messageOf(page).pager.toResolve)),
       test: async () => [],
+      retry: async () => true,
+      flush: async () => undefined,
+      resolveRecovered: async () => undefined,
+      listGroups: async () => [],
+      listLeases: async () => [],
+      renewLease: async () => undefined,
     },
     flags: {
       read: () => hooks.around('flags.read', () => undefined),

@@ -27,6 +27,8 @@ export const releases = {
   '0.6.0': 'c6d9ecbf',
   /** Does not tell other Regions which incidents are open. */
   '0.7.0': 'c80d5e12',
+  /** Has no record of incidents, and sends each page only once. */
+  '0.8.0': '0c0dde6e',
 } as const;
 export type Release = keyof typeof releases;
 

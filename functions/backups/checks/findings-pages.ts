@@ -48,6 +48,8 @@ export const buildFindingsPage = (context: PageContext, problem: PersistentFindi
     runbookSections: [reason],
     opensKey: `DIFFERENCE/${reason}`,
     opensIncident: opensIncident(problem),
+    // A new finding joins the incident of the earlier ones.
+    problemSince: findings.map(({ since }) => since).toSorted()[0],
   };
 };
 

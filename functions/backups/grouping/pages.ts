@@ -1,11 +1,11 @@
 import { type Advice, advice, gdf, joinAdvice, machineName, withStatement } from '../../contract/advice.ts';
 import type { CacheContents } from '../../contract/backup-run.ts';
 import { mayHaveFixedHost } from '../../contract/fixed-host.ts';
-import type { GroupedIncident } from '../../contract/grouped-incidents.ts';
+import { buildScopedKey, type GroupedIncident, getGroupedAlertKey } from '../../contract/grouped-incidents.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { PageCommand } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
-import type { AlertKey, Page } from '../../contract/page.ts';
+import type { Page } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
 import { gdfCommand, gdfMoveCommand } from '../../paging/pages/gdf-command.ts';
 import type { CallResult } from '../../ports.ts';
@@ -63,7 +63,8 @@ export const buildRegionDownPage = (pair: RegionPair, { incident, caches, now }:
       move: { stage: 'offered', from: remoteRegion, to: localRegion, origin: 'silent' },
       commands: [buildRestoreAllCommand(restorableCaches, localRegion)],
     }),
-    opensKey: getDedupKey(pair, incident),
+    opensKey: getGroupedAlertKey(pair, incident),
+    group: { ...incident, region: pair.remoteRegion },
   };
 };
 
@@ -76,7 +77,8 @@ export const buildTimeoutsPage = (pair: RegionPair, { incident, caches, now }: R
   clients: { state: 'unserved', detail: `test writes in ${pair.localRegion} failed`, timeout: 'connect' },
   action: advice`Check that the caches' security groups allow their ports from the groups in network.${pair.localRegion}.securityGroups, and add any missing rule. To see whether they still receive writes, and what to do if they have failed, run: ${gdf('status')}`,
   facts: caches.map((cache) => `${cache.name}: ${describeBackupAge(cache, { ...pair, now })}.`),
-  opensKey: getDedupKey(pair, incident),
+  opensKey: getGroupedAlertKey(pair, incident),
+  group: { ...incident, region: pair.remoteRegion },
 });
 
 /** The page that is sent when the outage has ended for all the listed caches. */
@@ -88,7 +90,7 @@ export const buildRegionResolvedPage = (pair: RegionPair, incident: GroupedIncid
   summary: `Resolved: the outage affecting ${Object.keys(incident.outages).join(', ')}.`,
   action: advice`Check that your applications can write. To see where each cache is now, run: ${gdf('status')}`,
   facts: [],
-  resolvesKeys: [getDedupKey(pair, incident)],
+  resolvesKeys: [getGroupedAlertKey(pair, incident)],
 });
 
 /** The page for a Region that has recovered and found that the clients of several caches were moved in the meantime. */
@@ -128,11 +130,6 @@ const getIncidentFields = (pair: RegionPair, { since }: GroupedIncident) =>
     outage: since,
     runbookSections: [isLocal(pair) ? 'Restore a cache' : 'A lost Region'],
   }) satisfies Partial<Page>;
-
-const getDedupKey = (pair: RegionPair, { since }: GroupedIncident): AlertKey => `ALARM/${buildScopedKey(pair, since)}`;
-
-const buildScopedKey = ({ remoteRegion, deployment }: RegionPair, time: string | undefined): string =>
-  [remoteRegion, time, deployment].filter(Boolean).join('/');
 
 /** If the backups could not be read, the restore will read them again. */
 const isRestorable = ({ step, backup }: ListedCache): boolean =>

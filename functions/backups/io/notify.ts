@@ -10,7 +10,7 @@ import { listOpenIncidents } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { recordOutagePage } from '../../paging/outage-log.ts';
 import type { SharedIncidents } from '../../paging/shared-incidents.ts';
-import type { CallResult } from '../../ports.ts';
+import type { CacheCheck, CallResult } from '../../ports.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { updateClusterRecord } from '../../state/io/cluster-record.ts';
@@ -51,6 +51,8 @@ export interface WatchedCache extends LocalCache {
   /** Without it, an outage is paged only while the journal works. */
   readonly memory?: OutageMemory | undefined;
   readonly sharedIncidents?: SharedIncidents | undefined;
+  /** Collects the pass's report for the record of incidents. */
+  readonly checks?: Map<string, CacheCheck> | undefined;
 }
 
 type CheckResult = Pick<ObservedCacheOutage, 'availability' | 'inUse' | 'hasUnconfirmed'>;
@@ -97,6 +99,7 @@ export const pageAvailability = async (
   });
   const isRecorded = to === from || (await ports.journal.updateOutage(name, { from, to }));
   if (isRecorded) await pageOutage(ports, { ...watchedCache, ...checkResult, ...runs, now }, { to, page, movedAt });
+  watchedCache.checks?.set(name, { isAvailable: availability.state === 'served', outage: from });
   const mayHaveIncident = memory?.unrecorded.has(name) || (from && mayHaveBeenPaged(from, now.getTime()));
   if (isRecorded && mayHaveIncident && (availability.state === 'served' || availability.isAuthRejected)) {
     const { outcome } = await resolveUnrecordedIncident(ports, watchedCache, from);

@@ -1,7 +1,5 @@
 import type { BackupPorts } from '../../backup-ports.ts';
-import { type GroupedIncident, GroupedIncidents } from '../../contract/grouped-incidents.ts';
-import { multiCacheKey } from '../../contract/page.ts';
-import { parseJson } from '../../contract/parse-json.ts';
+import type { GroupedIncident } from '../../contract/grouped-incidents.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { settleAll } from '../../state/io/settle-all.ts';
 import { listRegionCaches } from '../catalog.ts';
@@ -21,7 +19,11 @@ import { getCacheOutageStep } from '../watch/outage-pages.ts';
 
 type BatchPorts = Pick<BackupPorts, 'clock' | 'journal' | 'log' | 'pager'>;
 
-type Scope = RegionPair & { readonly settings: Settings };
+interface Scope extends RegionPair {
+  readonly settings: Settings;
+  /** The open incidents for the caches in `remoteRegion`, oldest first. */
+  readonly listOpen: () => Promise<readonly GroupedIncident[]>;
+}
 
 /**
  * Sends the pages that a pass has deferred, with one incident for the caches of each other Region, and one for
@@ -34,8 +36,13 @@ export const pageBatch = async (ports: BatchPorts, settings: Settings, batch: Pa
   const { config, region: localRegion } = settings;
   const caches = listRegionCaches(config, localRegion);
   const byRegion = Map.groupBy(caches, ([, cache]) => getRecoveryRegion(cache, localRegion)).set(localRegion, caches);
+  let groups: ReturnType<BatchPorts['pager']['listGroups']> | undefined;
   await settleAll([...byRegion], async (region, members) => {
-    const scope = { localRegion, remoteRegion: region, deployment: config.name, settings };
+    const listOpen = async () => {
+      groups ??= ports.pager.listGroups([...byRegion.keys()]);
+      return (await groups).filter((group) => group.region === region);
+    };
+    const scope = { localRegion, remoteRegion: region, deployment: config.name, settings, listOpen };
     const sortByConfig = <T extends { readonly name: string }>(entries: readonly T[]): readonly T[] =>
       members.flatMap(([name]) => entries.filter((entry) => entry.name === name));
     const outages = sortByConfig(isLocal(scope) ? batch.timeouts : batch.outages);
@@ -62,13 +69,11 @@ const sendGroupedThenIndividual = async (
 };
 
 const pageOutages = async (ports: BatchPorts, scope: Scope, outages: readonly DeferredOutage[]): Promise<boolean> => {
-  const [open, now] = [await readIncidents(ports, scope), ports.clock.now()];
+  const [open, now] = [await scope.listOpen(), ports.clock.now()];
   const unreachable = outages.map((entry) => ({ ...entry, isDue: entry.send !== undefined }));
   const incident = findGroupedIncident(unreachable, { open, now });
   if (!incident) return false;
   const caches = await Promise.all(outages.map(readListedCache));
-  // Store the incident before paging, because an incident that is missing from the journal would never be resolved.
-  if (!open.includes(incident)) await saveIncidents(ports, scope, [...open, incident]);
   const buildPage = isLocal(scope) ? buildTimeoutsPage : buildRegionDownPage;
   return (await ports.pager.page(buildPage(scope, { incident, caches, now }))) !== 'NotPaged';
 };
@@ -81,7 +86,7 @@ const resolveEndedIncidents = async (
   scope: Scope,
   outages: readonly DeferredOutage[],
 ): Promise<void> => {
-  const open = await readIncidents(ports, scope);
+  const open = await scope.listOpen();
   // Ignore caches that were removed from the configuration, because no pass would end their outages.
   const listedCaches = listRegionCaches(scope.settings.config, scope.localRegion).filter(([name]) =>
     open.some((incident) => Object.hasOwn(incident.outages, name)),
@@ -92,22 +97,10 @@ const resolveEndedIncidents = async (
   );
   const current = { recorded: new Map(Object.entries(recordedOutages)), unreachable: outages.map(({ name }) => name) };
   const endedIncidents = open.filter((incident) => isIncidentResolved(incident, current));
-  if (endedIncidents.length === 0) return;
   for (const incident of endedIncidents) await ports.pager.page(buildRegionResolvedPage(scope, incident));
-  const remaining = open.filter((incident) => !endedIncidents.includes(incident));
-  await saveIncidents(ports, scope, remaining);
 };
 
 const readListedCache = async ({ name, read }: DeferredOutage): Promise<ListedCache> => {
   const observation = await read();
   return { name, step: getCacheOutageStep(observation), backup: observation.backup };
 };
-
-const getRecordKey = ({ remoteRegion }: RegionPair): string => `incidents of ${remoteRegion}`;
-
-/** A record that cannot be parsed is treated as missing, so that the next outage opens an incident. */
-const readIncidents = async ({ journal }: BatchPorts, pair: RegionPair): Promise<readonly GroupedIncident[]> =>
-  GroupedIncidents.safeParse(parseJson(await journal.readNote(multiCacheKey, getRecordKey(pair)))).data ?? [];
-
-const saveIncidents = ({ journal }: BatchPorts, pair: RegionPair, open: readonly GroupedIncident[]): Promise<void> =>
-  journal.keep(multiCacheKey, getRecordKey(pair), JSON.stringify(open));

@@ -1,7 +1,6 @@
 import type { WatchPorts } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
-import { trackIncidents } from '../../paging/io/tracked-incidents.ts';
 import { listPagesSinceEnd } from '../../paging/outage-log.ts';
 import { buildDataLossPage, type Rollback } from '../../paging/pages/outage.ts';
 import type { Page } from '../../paging/pages/page.ts';
@@ -92,7 +91,7 @@ export const pageKeyLoss = async (ports: WatchPorts, cacheEntry: WatchedCache, p
     const availability = hasUnconfirmedParameter(pass, state) ? markUnconfirmed(pass.availability) : pass.availability;
     const backups = { name, cache, backupRegion: localRegion, rollback };
     const page = buildDataLossPage({ ...facts, ...loss, availability, backups });
-    await sendLossPage({ ...ports, pager: trackIncidents(ports, cacheEntry) }, name, page);
+    await sendLossPage(ports, name, page);
     return record;
   });
 };

@@ -1,6 +1,12 @@
 import type { ActiveAlert, ReconcileMemory } from '../../contract/journal.ts';
 import type { Ports } from '../../ports.ts';
-import { listPagedAlerts, markPaged, reviewAlerts, withIncidentRole } from '../../problems/active-alerts.ts';
+import {
+  getLastPagedAt,
+  listPagedAlerts,
+  markPaged,
+  reviewAlerts,
+  withIncidentRole,
+} from '../../problems/active-alerts.ts';
 import { getAlertName, getPagingDelay, isPagedDaily, type Problem } from '../../problems/problem.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { canonicalJson } from '../../state/published-parameter.ts';
@@ -58,7 +64,7 @@ export const notifyProblems = async <T extends Problem>(
       onSuppressed?.(getAlertName(problem), getProblemSuppressionReason(problem, reviewedAlerts));
       continue;
     }
-    const role = await send(problem);
+    const role = await send(problem, getLastPagedAt({ standing: previousAlerts }, getAlertName(problem)) !== undefined);
     alerts = withIncidentRole(markPaged(alerts, getAlertName(problem), now), getAlertName(problem), role);
     await saveAlerts(alerts);
   }

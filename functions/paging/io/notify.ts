@@ -4,7 +4,13 @@ import type { IncidentRole } from '../../contract/shared-incidents.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
-import { getPageAlerts, getPageIncidents, listIncidentsAfterPage, withClosedRequest } from '../incidents.ts';
+import {
+  getPageAlerts,
+  getPageIncidents,
+  listIncidentsAfterPage,
+  listOpenIncidents,
+  withClosedRequest,
+} from '../incidents.ts';
 import type { Topic } from '../outage-log.ts';
 import {
   beganAfterRecovery,
@@ -67,7 +73,13 @@ export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<
     isRecorded,
     newIncidentAt: needsNewIncident ? new Date(now) : undefined,
   });
-  const finalPage = { ...(gameDayPause && { gameDay: { pause: gameDayPause, now } }), ...draft, ...alerts };
+  const isListed = listOpenIncidents(previous).some((key) => key === alerts.opensKey);
+  const finalPage = {
+    ...(gameDayPause && { gameDay: { pause: gameDayPause, now } }),
+    ...draft,
+    ...alerts,
+    problemSince: alerts.opensKey && !isListed && !isEndTopic(topic) ? previous?.downSince : undefined,
+  };
   const delivery = await send(ports, finalPage, update);
   if (isRecorded)
     await recordPage(ports, { ...update, ...delivery }, previous).catch((error: unknown) => {

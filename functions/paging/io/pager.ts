@@ -1,9 +1,10 @@
 // biome-ignore-all lint/style/noRestrictedImports: This is an adapter. It is not in aws/ because it imports the page texts.
 
+import { incidentStore, optionalIncidentStore, putOnlyIncidentStore } from '../../aws/incident-record.ts';
 import { restartJournal } from '../../aws/restart-journal.ts';
 import { topics } from '../../aws/topics.ts';
-import type { Adapter } from '../../middleware/runtime.ts';
-import type { Pager } from '../../ports.ts';
+import type { Adapter, Runtime } from '../../middleware/runtime.ts';
+import type { IncidentStore, Pager } from '../../ports.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import {
   describeUnreachableJournal,
@@ -19,15 +20,38 @@ import {
   withMoveBackWarnings,
 } from '../lead/split-warning.ts';
 import { type Message, type Page, renderPage } from '../pages/page.ts';
+import { createPager } from './recorded-pager.ts';
 
 /** A page must not depend on the journal. */
 const maxJournalWaitMs = 1000;
 
+/** For a step of a workflow, which sends each page only once. */
+export const pager: Adapter<Pager> = (runtime) => connect(runtime, { store: incidentStore, isScheduled: false });
+
+/** For `JudgeGameDay`, which can use the record of incidents only in a stack with room. */
+export const gameDayPager: Adapter<Pager> = (runtime) =>
+  connect(runtime, { store: optionalIncidentStore, isScheduled: false });
+
+/** For `Reconcile` and `WatchCaches`. */
+export const scheduledPager: Adapter<Pager> = (runtime) =>
+  connect(runtime, { store: incidentStore, isScheduled: true });
+
+/** For `Probe` and `MeasureBackups`, which may not update items in the journal. */
+export const putOnlyPager: Adapter<Pager> = (runtime) =>
+  connect(runtime, { store: putOnlyIncidentStore, isScheduled: true });
+
+/** For `Restart`, which can use the record of incidents only in a stack with room. */
+export const restartPager: Adapter<Pager> = (runtime) =>
+  connect(runtime, { store: optionalIncidentStore, isScheduled: true });
+
 /** Renders each page for this deployment and publishes it to this Region's topics. */
-export const pager: Adapter<Pager> = (runtime) => {
-  const { config, region } = runtime.settings;
-  const sns = topics(runtime);
-  const toMessage = (page: Page): Message => {
+const connect = (
+  runtime: Runtime,
+  { store, isScheduled }: { readonly store: Adapter<IncidentStore | undefined>; readonly isScheduled: boolean },
+): Pager => {
+  const { clock, log, settings } = runtime;
+  const { config, region } = settings;
+  const render = (page: Page): Message => {
     runtime.onPage?.(page);
     return renderPage(page, config);
   };
@@ -36,7 +60,7 @@ export const pager: Adapter<Pager> = (runtime) => {
     if (uses.length === 0) return page;
     const item = await Promise.race([
       attempt(async () => restartJournal(runtime).read()),
-      runtime.clock.sleep(maxJournalWaitMs),
+      clock.sleep(maxJournalWaitMs),
     ]);
     const record = item ? valueOrUndefined(item)?.note : undefined;
     const blockers =
@@ -44,9 +68,14 @@ export const pager: Adapter<Pager> = (runtime) => {
     const splitWarning = getSplitWarning(config, getRecordedLocations(record), getOfferedCutover(page));
     return withRestartBlockers(splitWarning ? { ...page, facts: [splitWarning, ...page.facts] } : page, blockers);
   };
-  return {
-    page: async (page) => sns.page(toMessage(await addServiceWarnings(withMoveBackWarnings(config, page)))),
-    resolve: async (page) => sns.resolve(toMessage(page)),
-    test: async (page) => sns.test(toMessage(page)),
-  };
+  const port = createPager({
+    clock,
+    log,
+    settings,
+    topics: topics(runtime),
+    store: store(runtime),
+    render,
+    isScheduled,
+  });
+  return { ...port, page: async (page) => port.page(await addServiceWarnings(withMoveBackWarnings(config, page))) };
 };

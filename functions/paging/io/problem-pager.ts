@@ -18,7 +18,8 @@ export interface ProblemPagerInput<T extends Problem> {
 }
 
 interface ProblemPager<T> {
-  readonly send: (problem: T) => Promise<IncidentRole | undefined>;
+  /** `isPaged` means that the problem has been paged before, and not yet as resolved. */
+  readonly send: (problem: T, isPaged: boolean) => Promise<IncidentRole | undefined>;
   /** Whether a problem must be paged again, because the incident that it shared no longer covers it. */
   readonly hasLostIncident: (problem: T) => Promise<boolean>;
 }
@@ -37,8 +38,8 @@ export const createProblemPager = <T extends Problem>(
     return cause && cache && since ? { cause, cache, since, clients: clients.state, role: alert?.incident } : undefined;
   };
   return {
-    send: async (problem) => {
-      const page = buildPage(problem);
+    send: async (problem, isPaged) => {
+      const page = { problemSince: isPaged ? undefined : findAlert(problem)?.firstSeenAt, ...buildPage(problem) };
       const symptom = getPageIncidents(page).toOpen && toSymptom(problem, page);
       if (sharedIncidents && symptom) return sharedIncidents.page(page, symptom);
       await pager.page(page);
@@ -48,8 +49,10 @@ export const createProblemPager = <T extends Problem>(
       const role = findAlert(problem)?.incident;
       // A muted problem may have been fixed, so its incident no longer covers the others.
       if (role === undefined || problem.isMuted) return false;
-      const symptom = toSymptom(problem, buildPage(problem));
-      return sharedIncidents && symptom ? !(await sharedIncidents.confirm(symptom)) : role === 'shared';
+      const page = buildPage(problem);
+      const symptom = toSymptom(problem, page);
+      if (!sharedIncidents || !symptom) return role === 'shared';
+      return !(await sharedIncidents.confirm(symptom, getPageIncidents(page).toOpen?.key));
     },
   };
 };

@@ -4,6 +4,7 @@ import type { Settings } from '../../contract/settings.ts';
 import { type IncidentRole, type SharedIncident, sharesIncidents } from '../../contract/shared-incidents.ts';
 import type { Ports } from '../../ports.ts';
 import { minuteMs } from '../../shared/time.ts';
+import { getPageIncidents } from '../incidents.ts';
 import {
   findCoveringIncident,
   forNextPage,
@@ -15,30 +16,43 @@ import {
   toCoveredPage,
   withOtherCachesHint,
 } from '../shared-incidents.ts';
-import { createIncidentLeases, type LeasePorts } from './incident-leases.ts';
 
 /** A lease must outlast a late pass. With a pass every minute, it ends when the notifier resolves the incident. */
 const leaseMarginMs = 1.5 * minuteMs;
 
 /** Create one for each invocation, for all its caches. Undefined if the deployment does not share incidents. */
 export const shareIncidents = (
-  ports: LeasePorts & Pick<Ports, 'pager'>,
+  { clock, functions, log, pager }: Pick<Ports, 'clock' | 'functions' | 'log' | 'pager'>,
   { config, region: localRegion }: Pick<Settings, 'config' | 'region'>,
   passIntervalMs = minuteMs,
 ): SharedIncidents | undefined => {
   if (!sharesIncidents(config)) return undefined;
-  const { clock, pager } = ports;
-  const leases = createIncidentLeases(ports, { config, region: localRegion });
-  const leaseMs = passIntervalMs + leaseMarginMs;
+  // A lease that cannot be read or written only costs a duplicate incident.
+  const logFailure = (error: unknown): readonly SharedIncident[] => {
+    log.warn('could not share an incident', { reason: String(error) });
+    return [];
+  };
+  const renewLease = async ({ cause, cache, since }: Symptom, key: string | undefined): Promise<unknown> => {
+    const expiresAt = new Date(clock.now().getTime() + passIntervalMs + leaseMarginMs).toISOString();
+    const lease = { cause: cause.name, cache, region: localRegion, since, expiresAt };
+    return key && pager.renewLease(key, lease).catch(logFailure);
+  };
   const enqueue = createQueue(clock);
   const find = (symptom: Symptom, open: readonly SharedIncident[]): SharedIncident | undefined =>
     findCoveringIncident(symptom, { open, localRegion, now: clock.now().getTime() });
-  const findInOtherRegions = async (symptom: Symptom): Promise<SharedIncident | undefined> =>
-    getScope(symptom) === 'deployment' ? find(symptom, await leases.fetchRemote(symptom.cache)) : undefined;
+  const findHere = async (symptom: Symptom): Promise<SharedIncident | undefined> =>
+    find(symptom, await pager.listLeases().catch(logFailure));
+  const findInOtherRegions = async (symptom: Symptom): Promise<SharedIncident | undefined> => {
+    if (getScope(symptom) !== 'deployment') return undefined;
+    const entry = new Map(listConfiguredCaches(config)).get(symptom.cache);
+    const otherRegions = Object.keys(entry?.replicationGroups ?? {}).filter((region) => region !== localRegion);
+    const responses = otherRegions.map((region) => functions.listSharedIncidents(region).catch(logFailure));
+    return find(symptom, (await Promise.all(responses)).flat());
+  };
   const openIncident = async (page: Page, symptom: Symptom): Promise<IncidentRole | undefined> => {
     const mayCoverOthers = listConfiguredCaches(config).length > 1 && symptom.cause.scope !== 'none';
     if ((await pager.page(mayCoverOthers ? withOtherCachesHint(page) : page)) === 'NotPaged') return undefined;
-    await leases.renew(symptom, leaseMs);
+    await renewLease(symptom, getPageIncidents(page).toOpen?.key);
     return 'own';
   };
 
@@ -49,18 +63,27 @@ export const shareIncidents = (
         await clock.sleep(getTurnDelayMs(config.regions, { localRegion, now: clock.now().getTime() }));
       const result =
         (await findInOtherRegions(symptom)) ??
-        (await enqueue(async () => find(symptom, await leases.readLocal()) ?? openIncident(page, symptom)));
+        (await enqueue(async () => (await findHere(symptom)) ?? openIncident(page, symptom)));
       if (typeof result !== 'object') return result;
       if (isAlreadyPaged(page, symptom, result)) return 'own';
       await pager.page(toCoveredPage(page, result));
       return 'shared';
     },
-    confirm: async (symptom) => {
-      if (symptom.role === 'own') await enqueue(() => leases.renew(symptom, leaseMs));
+    confirm: async (symptom, dedupKey) => {
+      if (symptom.role === 'own') await enqueue(() => renewLease(symptom, dedupKey));
       if (symptom.role !== 'shared') return true;
-      return (find(symptom, await leases.readLocal()) ?? (await findInOtherRegions(symptom))) !== undefined;
+      return ((await findHere(symptom)) ?? (await findInOtherRegions(symptom))) !== undefined;
     },
   };
+};
+
+/** Lists the incidents that another Region may rely on. There are none if the pager topic reaches nobody. */
+export const listIncidentsForOtherRegions = async (
+  { pager, subscribers }: Pick<Ports, 'pager' | 'subscribers'>,
+  { config }: Pick<Settings, 'config'>,
+): Promise<readonly SharedIncident[]> => {
+  const open = config.pager ? await pager.listLeases() : [];
+  return open.length > 0 && (await subscribers.count('pager')) > 0 ? open : [];
 };
 
 /** If the journal or SNS is slow, a duplicate incident is better than a late one. */

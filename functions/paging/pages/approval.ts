@@ -86,6 +86,7 @@ export const buildApprovalRequestPage = (facts: ApprovalPageInput): Page => {
     execution: run.execution.id,
     runbookSections: listRunbookSections(facts),
     opensKey: approvalScope.action === 'separate' ? 'SEPARATE' : 'APPROVE',
+    expiresAt: deadline,
   };
 };
 

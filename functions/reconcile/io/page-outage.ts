@@ -1,5 +1,6 @@
 import type { DnsClients } from '../../contract/dns-clients.ts';
 import type { Page } from '../../contract/page.ts';
+import { listOpenIncidents, toDedupKey } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { findOpeningError, isEndPending, wasEndPaged } from '../../paging/outage-log.ts';
 import { buildPromotionCompletedPage } from '../../paging/pages/problem-pages.ts';
@@ -29,7 +30,7 @@ export const pageOutage = async (
   pass: Pass,
   appliedPass: AppliedPass,
 ): Promise<OutageStatus> => {
-  const { name: datastore, incident } = appliedPass.observation;
+  const { name: datastore, localRegion: region, incident } = appliedPass.observation;
   const now = ports.clock.now().getTime();
   const [previous, outage] = [incident.outage, getNextOutageRecord(appliedPass, now)];
   const status = { since: undefined, isEndPending: false, endPagedAt: getRecentEndPageTime(appliedPass.observation) };
@@ -39,7 +40,8 @@ export const pageOutage = async (
   const { fewerWakes, approveInConsole } = pass.settings.config;
   const { sharedIncidents } = pass;
   const symptom = sharedIncidents && getOutageSymptom(appliedPass, outage);
-  const isCovered = symptom && (await sharedIncidents.confirm(symptom)) && symptom.role === 'shared';
+  const [ownKey] = listOpenIncidents(outage).map((alert) => toDedupKey({ datastore, region }, alert));
+  const isCovered = symptom && (await sharedIncidents.confirm(symptom, ownKey)) && symptom.role === 'shared';
   const duePage = getDueOutagePage(appliedPass, { outage, now, fewerWakes, approveInConsole, isCovered });
   const share = symptom && ((page: Page) => sharedIncidents.page(page, symptom));
   const since = Date.parse(outage.since);

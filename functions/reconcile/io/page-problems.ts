@@ -2,7 +2,6 @@ import { type KeyLoss, withLoss } from '../../contract/lineage.ts';
 import { metrics } from '../../contract/names.ts';
 import { createAlertStore, notifyProblems } from '../../paging/io/notify-problems.ts';
 import { escalateStandbyLoss } from '../../paging/io/standby-loss.ts';
-import { trackIncidents } from '../../paging/io/tracked-incidents.ts';
 import { buildDataLossPage } from '../../paging/pages/outage.ts';
 import { buildAdoptedPage, buildProblemPage } from '../../paging/pages/problem-pages.ts';
 import { buildProblemsResolvedPage } from '../../paging/pages/problems-resolved.ts';
@@ -100,7 +99,7 @@ export const pageKeyLoss = async (
   });
   // The page and the record are independent of each other. If either fails, the next pass repeats both.
   try {
-    if (isDue) await trackIncidents(ports, { ...pass.settings, trackedAs: backups?.name }).page(page);
+    if (isDue) await ports.pager.page({ ...page, recoveryOf: backups?.name });
   } finally {
     await recordLoss(toKeyLoss(keyLoss));
   }

@@ -1,5 +1,4 @@
 import { startRun } from '../../failover/io/start-run.ts';
-import { resolveEndedIncidents } from '../../paging/io/tracked-incidents.ts';
 import { buildJournalRecoveredPage } from '../../paging/pages/problem-pages.ts';
 import { getLastPagedAt } from '../../problems/active-alerts.ts';
 import { getProblemDefinition, isPagedDaily, type Problem } from '../../problems/problem.ts';
@@ -175,16 +174,18 @@ const getAcceptedEndpoint = ({ action }: SettledPass): FlagInput['accepted'] => 
 };
 
 const sendPages = async (ports: ReconcilePorts, pass: Pass, appliedPass: AppliedPass): Promise<void> => {
-  const { settings, sharedIncidents } = pass;
+  const { settings, sharedIncidents, findings } = pass;
   const outage = await pageOutage(ports, pass, appliedPass);
   const emptiedNotedAt = await pageKeyLoss(ports, { ...appliedPass, settings }, outage);
   const adoptionNotedAt = await pageAdoption(ports, appliedPass);
   await pageProblems(ports, { ...appliedPass, settings, sharedIncidents, emptiedNotedAt, adoptionNotedAt }, outage);
   await cleanUpDeadRun(ports, pass, appliedPass);
-  if (isPromotionComplete(appliedPass)) {
-    const publication = new Date(appliedPass.observation.readAt).toISOString();
-    await resolveEndedIncidents(ports, settings, { datastore: pass.name, observe: () => ({ publication }) });
-  }
+  const { observation, assessment } = appliedPass;
+  const isAvailable = assessment.health.availability.state === 'served';
+  findings?.checks.set(pass.name, { isAvailable, outage: observation.incident.outage });
+  const publication = new Date(observation.readAt).toISOString();
+  if (isPromotionComplete(appliedPass))
+    findings?.recoveries.push({ cache: pass.name, observe: () => ({ publication }) });
 };
 
 /**

@@ -40,22 +40,24 @@ export const recordReconcilePass = async ({ clock, journal, log }: WatchPorts, d
   }
 };
 
-/** Called by `Probe` once a minute. Never rejects. */
-export const watchPasses = async (ports: WatchPorts, context: WatchedDatastore): Promise<void> => {
+/** Called by `Probe` once a minute. Returns whether `Reconcile` has stopped. Never rejects. */
+export const watchPasses = async (ports: WatchPorts, context: WatchedDatastore): Promise<boolean> => {
   const { clock, journal, log } = ports;
   const { localRegion, name } = context;
   try {
     const ranAt = await journal.readNote(name, recordKeys.ran);
-    if (ranAt !== undefined && getTimestampAgeMs(ranAt, clock.now().getTime()) < overdueMs) return;
-    if ((await countMiss(ports, { name, ranAt })) <= maxMisses) return;
+    if (ranAt !== undefined && getTimestampAgeMs(ranAt, clock.now().getTime()) < overdueMs) return false;
+    if ((await countMiss(ports, { name, ranAt })) <= maxMisses) return false;
     const sinceText = ranAt === undefined ? 'yet' : `since ${formatDateTime(ranAt)}`;
     await pageReconcileStopped(
       ports,
       context,
       `Reconcile in ${localRegion} has not recorded a pass in the journal ${sinceText}`,
     );
+    return true;
   } catch (error) {
     log.warn('could not check whether Reconcile is running', { datastore: name, reason: getErrorMessage(error) });
+    return false;
   }
 };
 

@@ -4,9 +4,9 @@ import { restartKey } from '../../../functions/contract/restarts.ts';
 import { variables } from '../../../functions/contract/settings.ts';
 import { listLocalCaches, type RegionContext } from '../region-context.ts';
 import { type Grant, grant } from './grant.ts';
-import { isLarge } from './resource-scope.ts';
+import { hasRoom, isLarge } from './resource-scope.ts';
 
-/** Permissions for the journal: one grant for each of its three calls, and one for the `Restart` record. */
+/** Permissions for the journal: one grant for each of its three calls, and one each for two records. */
 export const journalGrants = (journal: ITable) => {
   const environment = { [variables.journalTable]: journal.tableName };
   const tableGrant = (sid: string, ...actions: string[]) =>
@@ -18,12 +18,25 @@ export const journalGrants = (journal: ITable) => {
     updateJournal: tableGrant('ChangeJournal', 'dynamodb:UpdateItem'),
     /** Put whole items. Used for items that only one function writes. */
     putJournalItems: tableGrant('NoteInJournal', 'dynamodb:PutItem'),
+    recordIncidents: restrictToPartitions(
+      {
+        ...tableGrant('RecordIncidents', 'dynamodb:GetItem', 'dynamodb:UpdateItem'),
+        environment: { ...environment, [variables.incidentTable]: journal.tableName },
+      },
+      multiCacheKey,
+    ),
     recordRestarts: restrictToPartitions(
       tableGrant('NoteRestarts', 'dynamodb:GetItem', 'dynamodb:UpdateItem'),
       restartKey.datastore,
     ),
   };
 };
+
+/** For a function that opens incidents but cannot otherwise record them. Without room, it sends each page only once. */
+export const listIncidentGrants = (
+  context: RegionContext,
+  { recordIncidents }: Pick<ReturnType<typeof journalGrants>, 'recordIncidents'>,
+): readonly Grant[] => (context.config.pager && hasRoom(context) ? [recordIncidents] : []);
 
 type JournalWriteGrants = Pick<ReturnType<typeof journalGrants>, 'updateJournal' | 'putJournalItems'>;
 

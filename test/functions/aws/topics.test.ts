@@ -14,7 +14,8 @@ const pagerWith = (refusing: readonly string[], { fewerWakes = false } = {}) => 
   const notPaged: string[] = [];
   const publish = ({ TopicArn, ...form }: { TopicArn: string }) => {
     const name = TopicArn.replace(arn(''), '');
-    if (refusing.includes(name)) throw new AwsError('AuthorizationError', `not ${name}`, { status: 403 });
+    if (refusing.includes(name) || refusing.includes(/^(OK|ALARM): /.exec(Object(form).Subject)?.[1] ?? ''))
+      throw new AwsError('AuthorizationError', `not ${name}`, { status: 403 });
     (JSON.stringify(form).includes('NOT PAGED: s') ? notPaged : accepted).push(name);
     if (JSON.stringify(form).includes('AlarmRule') && !JSON.stringify(form).includes('Trigger\\"'))
       composites.push(name);
@@ -45,7 +46,7 @@ test.each<[refusing: string[], isSent: boolean, what: string, Message]>([
   'if %j reject the page, the other topics receive it. It counts as sent: %s, if it %s',
   async (refusing, isSent, _, page) => {
     const { port, took: accepted } = pagerWith(refusing);
-    const result = await port.page(page).then(() => 'sent', String);
+    const result = String((await port.page(page, { isRecorded: true })).failure ?? 'sent');
     expect(result).toMatch(isSent ? 'sent' : 'not plain');
     expect(accepted.toSorted()).toEqual(all.filter((name) => !refusing.includes(name)));
   },
@@ -57,13 +58,22 @@ test.each<[refusing: string, what: string, told: string[], Message]>([
   ['chat', 'wakes', [], waking],
 ])('if %s rejects a page that %s, %j are notified that no one was paged', async (refusing, _, told, page) => {
   const { port, notPaged } = pagerWith([refusing]);
-  await port.page(page);
+  await port.page(page, { isRecorded: true });
   expect(notPaged.toSorted()).toEqual(told);
+});
+
+test.each([
+  ['OK', ['old'], undefined],
+  ['ALARM', ['new'], true],
+])('if the pager topic rejects only the %s of a page, the receipt lists %j', async (state, keys, isReported) => {
+  const message = { ...waking, pager: { toOpen: { key: 'new', closedBy: 'page' }, toResolve: ['old'] } } as const;
+  const receipt = await pagerWith([state]).port.page(message, { isRecorded: true });
+  expect([[...receipt.rejections], receipt.isReported || undefined]).toEqual([keys, isReported]);
 });
 
 test('only the pager is notified of a resolution that does not need a page, and a test reports the topic that rejects it', async () => {
   const { port, took: accepted } = pagerWith(['chat']);
-  await port.resolve(quiet);
+  await port.notifyPager(quiet);
   expect(accepted).toEqual(['pager']);
   const failures = (await port.test(waking)).filter(({ failure }) => failure);
   expect(failures).toEqual([{ channel: 'chat', failure: expect.stringContaining('not chat') }]);

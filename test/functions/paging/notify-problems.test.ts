@@ -11,6 +11,7 @@ import {
   reviewAlerts,
 } from '../../../functions/problems/active-alerts.ts';
 import { describeFinding, type Problem } from '../../../functions/problems/problem.ts';
+import { stage } from '../../support/ports.ts';
 import { messageOf } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
@@ -43,7 +44,7 @@ const runStory = async (minutes: string, endPagedIn?: number): Promise<string> =
         sent.push(`${minute}${how} ${messageOf(page).subject.split(': ').at(-1)}`);
       };
     const place = { datastore: 'sessions', region: west, availability: { state: 'served', detail: 'd' } } as const;
-    const pager = { page: send(''), resolve: send(' quietly'), test: async () => [] };
+    const pager = { ...stage().ports.pager, page: send(''), resolve: send(' quietly') };
     await notifyProblems(
       { clock: { now: () => new Date(now + minute * 60_000), sleep: async () => {} }, pager },
       {

@@ -8,12 +8,12 @@ import {
   getTurnDelayMs,
   isAlreadyPaged,
   type Symptom,
-  withLease,
 } from '../../../functions/paging/shared-incidents.ts';
 import { reviewAlerts, withIncidentRole } from '../../../functions/problems/active-alerts.ts';
 import { stage } from '../../support/ports.ts';
 import { config } from '../../support/sessions.ts';
 import { question } from './a-page-of-each-kind.ts';
+import { aPagingRegion } from './a-paging-region.ts';
 
 const [here, there] = ['us-west-2', 'us-east-1'];
 const now = Date.parse('2026-11-23T12:00:00Z');
@@ -56,9 +56,11 @@ test.each([
   ["another datastore's outage shares its incident", 'held', { cache: 'sessions' }, 'shared', 2],
   ['a problem that began with it shares its incident', 'difference', {}, 'shared', 2],
 ] as const)('after the page of an outage, %s', async (_, kind, change, role, pageCount) => {
-  const { ports, settings, pages } = stage({ config: { ...config, pager: true, fewerWakes: 'grouped' } });
+  const { ports, settings } = stage({ config: { ...config, pager: true, fewerWakes: 'grouped' } });
+  const { clock, start, emails: pages } = aPagingRegion();
+  const pager = start();
   const send = (pageKind: typeof kind, given: Symptom) =>
-    shareIncidents(ports, settings)?.page({ ...question, kind: pageKind }, given);
+    shareIncidents({ ...ports, clock, pager }, settings)?.page({ ...question, kind: pageKind }, given);
   const local = { ...symptom, ...scope('region') };
   expect(await send('held', local)).toBe('own');
   expect(await send(kind, { ...local, ...change })).toBe(role);
@@ -69,18 +71,6 @@ test("another Region's incident for the same outage does not replace this Region
   const lease = { ...incident, cache: symptom.cache, since: symptom.since };
   const page = { ...question, kind: 'held', region: here } as const;
   expect([here, there].map((region) => isAlreadyPaged(page, symptom, { ...lease, region }))).toEqual([true, false]);
-});
-
-test('a renewal replaces its own lease, keeps the others, and drops expired ones', () => {
-  const others = [
-    { ...incident, cache: 'carts' },
-    { ...incident, cause: 'timeout' },
-  ];
-  const [expired, renewed] = [
-    { ...incident, cache: 'jobs', expiresAt: at(0) },
-    { ...incident, expiresAt: at(60_000) },
-  ];
-  expect(withLease([incident, expired, ...others], renewed, now)).toEqual([...others, renewed]);
 });
 
 test('two Regions never take their turns within four seconds of each other, and wait less than eight', () => {

@@ -1,0 +1,85 @@
+import { randomBytes } from 'node:crypto';
+import * as z from 'zod';
+import { type EntryChanges, IncidentEntry, incidentRecordKey } from '../contract/incident-record.ts';
+import type { Adapter } from '../middleware/runtime.ts';
+import type { IncidentStore } from '../ports.ts';
+import { journalTable } from './journal-table.ts';
+
+const Item = z.record(z.string(), z.unknown());
+const Note = z.object({ text: z.string() });
+
+interface Write {
+  /** The item as it was read. */
+  readonly from: z.infer<typeof Item>;
+  readonly changes: EntryChanges;
+  /** Every write gives a new revision to the item, and to each entry that it changes. */
+  readonly revision: string;
+  readonly signal: AbortSignal;
+}
+
+type Table = ReturnType<typeof journalTable>;
+
+/** The record of incidents. Only writers of the same dedup key conflict, because 39 runs may page at once. */
+export const incidentStore: Adapter<IncidentStore | undefined> = (runtime) =>
+  runtime.settings.journalTable === undefined ? undefined : createStore(journalTable(runtime), updateEntries);
+
+/** For a function that has the journal for another purpose, and the record only if its stack has room for the grant. */
+export const optionalIncidentStore: Adapter<IncidentStore | undefined> = (runtime) =>
+  runtime.settings.incidentTable === undefined ? undefined : incidentStore(runtime);
+
+/** For a function that may put items but not update them. It conflicts with every other writer. */
+export const putOnlyIncidentStore: Adapter<IncidentStore> = (runtime) =>
+  createStore(journalTable(runtime), replaceItem);
+
+const createStore = (table: Table, write: (table: Table, write: Write) => Promise<boolean>): IncidentStore => ({
+  read: async () => {
+    const from = (await table.read(incidentRecordKey, Item)) ?? {};
+    // One unreadable entry must not stop the others from being sent.
+    const entries = Object.entries(from).flatMap(([key, value]) => {
+      const entry = IncidentEntry.safeParse(value).data;
+      return entry ? [[key, entry] as const] : [];
+    });
+    return {
+      entries: new Map(entries),
+      write: (changes, signal) => write(table, { from, changes, revision: randomBytes(9).toString('base64'), signal }),
+    };
+  },
+  readNote: async ({ partition, key }) => (await table.read({ datastore: partition, item: `note#${key}` }, Note))?.text,
+  replaceNote: ({ partition, key }, { from, to }) =>
+    table.replace({ datastore: partition, item: `note#${key}` }, { text: to }, { member: 'text', expected: from }),
+});
+
+const updateEntries = (table: Table, { from, changes, revision, signal }: Write): Promise<boolean> => {
+  const terms = [...changes].map(([key, entry], index) => ({
+    key,
+    entry,
+    id: `e${index}`,
+    expected: Object(from[key]).revision,
+  }));
+  const [removed, stored] = [terms.filter(({ entry }) => !entry), terms.filter(({ entry }) => entry)];
+  return table.change(incidentRecordKey, {
+    set: ['#revision = :revision', ...stored.map(({ id }) => `#${id} = :${id}`)].join(', '),
+    remove: removed.map(({ id }) => `#${id}`).join(', '),
+    condition: terms
+      .map(({ id, expected }) =>
+        expected === undefined ? `attribute_not_exists(#${id}.#revision)` : `#${id}.#revision = :${id}was`,
+      )
+      .join(' AND '),
+    names: Object.fromEntries(terms.map(({ id, key }) => [id, key])),
+    values: Object.fromEntries([
+      ['revision', revision],
+      ...terms.map(({ id, expected }) => [`${id}was`, expected]),
+      ...stored.map(({ id, entry }) => [id, { ...entry, revision }]),
+    ]),
+    signal,
+  });
+};
+
+const replaceItem = (table: Table, { from, changes, revision, signal }: Write): Promise<boolean> => {
+  const entries = [...changes].map(([key, entry]) => [key, entry && { ...entry, revision }]);
+  return table.replace(
+    incidentRecordKey,
+    { ...from, ...Object.fromEntries(entries), revision },
+    { member: 'revision', expected: from.revision, signal },
+  );
+};

@@ -1,0 +1,88 @@
+import type { Message } from '../../contract/message.ts';
+import type { Page } from '../../contract/page.ts';
+import type { IncidentStore, Pager, Receipt, RecoveryObserver } from '../../ports.ts';
+import { getGroupedNote, getTrackedNote, leasesNote, listGroups, parseLeasesNote } from '../earlier-notes.ts';
+import { getPageIncidents } from '../incidents.ts';
+import { listPageChanges, withResolver } from '../page-changes.ts';
+import { applyRecoveries, listAwaitedRecoveries, resolveUnlistedIncidents } from '../recoveries.ts';
+import { toOpenEntry } from '../route.ts';
+import { backgroundLimitMs, type Delivery, type DeliveryContext, deliver, logFailure, retry } from './deliver.ts';
+import { createIncidentRecord, createTimeLimit, type Plan, type TimeLimit } from './record.ts';
+
+export interface PagerParts extends Omit<DeliveryContext, 'record'> {
+  /** Undefined if the function may not use the record of incidents. Its pages are then sent only once. */
+  readonly store: IncidentStore | undefined;
+  readonly render: (page: Page) => Message;
+}
+
+/** The `Pager` port, on top of the topics and the record of incidents. */
+export const createPager = ({ store, render, ...parts }: PagerParts): Pager => {
+  const { clock, settings, topics } = parts;
+  const { config } = settings;
+  const context = store && { ...parts, record: createIncidentRecord(store, parts) };
+  const withinLimit: TimeLimit = (call) => createTimeLimit(clock, backgroundLimitMs)(call);
+
+  const send = async (page: Page, publish: Delivery['send']): Promise<Receipt> => {
+    const message = render(page);
+    const changes = listPageChanges({ page, message }, { config, now: clock.now() });
+    const receipt = await (context && changes.size > 0
+      ? deliver(context, { message, changes, send: publish })
+      : publish(withResolver(message, false), { isRecorded: false }));
+    if (receipt.failure !== undefined) throw receipt.failure;
+    return receipt;
+  };
+
+  return {
+    page: async (page) => {
+      const { rejections } = await send(page, topics.page);
+      return rejections.has(getPageIncidents(page).toOpen?.key ?? '') ? 'NotPaged' : undefined;
+    },
+    resolve: async (page) => void (await send(page, topics.notifyPager)),
+    test: (page) => topics.test(render(page)),
+    retry: async (report) =>
+      !context || retry(context, report && ((entries, now) => resolveUnlistedIncidents(entries, { ...report, now }))),
+    flush: async () => void (context?.record.hasAmendments() && (await retry(context))),
+    resolveRecovered: async (observers) => {
+      if (context && config.pager && observers.length > 0)
+        await resolveRecovered(context, observers).catch(logFailure(parts));
+    },
+    listGroups: async (regions) => {
+      if (!context) return [];
+      const notes = regions.map((region) => getGroupedNote(settings, region));
+      const entries = await withinLimit((signal) => context.record.syncNotes(notes, signal));
+      const groups = listGroups(entries);
+      // Without a pager, no other call deletes the resolved entries.
+      if (!config.pager && entries.size > groups.length) await retry(context);
+      return groups;
+    },
+    listLeases: async () => {
+      if (!store) return [];
+      const [{ entries }, note] = await withinLimit(() => Promise.all([store.read(), store.readNote(leasesNote)]));
+      const leases = [...[...entries.values()].flatMap(({ lease }) => lease ?? []), ...parseLeasesNote(note)];
+      return leases.filter(({ expiresAt }) => Date.parse(expiresAt) > clock.now().getTime());
+    },
+    renewLease: async (key, lease) => {
+      // An incident from before the record has no entry yet.
+      const renew: Plan = (entries) => new Map([[key, { ...(entries.get(key) ?? toOpenEntry(lease.since)), lease }]]);
+      if (context) await withinLimit((signal) => context.record.update(renew, signal));
+    },
+  };
+};
+
+const resolveRecovered = async (context: DeliveryContext, observers: readonly RecoveryObserver[]): Promise<void> => {
+  const { clock, record, settings } = context;
+  const notes = observers.map(({ cache }) => getTrackedNote(settings, cache));
+  const entries = await createTimeLimit(clock, backgroundLimitMs)((signal) => record.syncNotes(notes, signal));
+  const observations = observers.map(async ({ cache, observe }) => {
+    const awaited = listAwaitedRecoveries(entries, cache);
+    try {
+      return awaited.length > 0 ? [[cache, await observe(awaited)] as const] : [];
+    } catch (error) {
+      context.log.warn('could not check for a recovery', { datastore: cache, reason: String(error) });
+      return [];
+    }
+  });
+  const byCache = new Map((await Promise.all(observations)).flat());
+  if (applyRecoveries(entries, { byCache, now: clock.now() }).size > 0)
+    await retry(context, (current, now) => applyRecoveries(current, { byCache, now }));
+};

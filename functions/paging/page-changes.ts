@@ -1,0 +1,48 @@
+import type { Config } from '../contract/config.ts';
+import type { Message } from '../contract/message.ts';
+import type { Page } from '../contract/page.ts';
+import { listConfiguredCaches } from '../contract/protected-caches.ts';
+import { Recovery } from '../contract/tracked-incidents.ts';
+import { type IncidentChange, toResolution } from './route.ts';
+
+/** Every write is billed for the whole item. */
+const maxParagraphLength = 1000;
+
+interface RenderedPage {
+  readonly page: Page;
+  readonly message: Message;
+}
+
+/** Returns what a page wants of the record of incidents, by dedup key. Pure. */
+export const listPageChanges = (
+  { page, message }: RenderedPage,
+  { config, now }: { readonly config: Config; readonly now: Date },
+): ReadonlyMap<string, IncidentChange> => {
+  const { toOpen, toResolve } = message.pager;
+  // Without a pager, the record only tracks which outages a grouped page has listed.
+  if (!config.pager && !page.caches) return new Map();
+  const pagedAt = now.toISOString();
+  const resolutions = new Map(toResolve.map((key) => [key, toResolution(pagedAt)]));
+  if (!toOpen) return resolutions;
+  const { expiresAt, group, problemSince, recoveryOf: cache = page.datastore ?? '' } = page;
+  const recovery = Recovery.safeParse(toOpen.closedBy).data;
+  // A rejected request may specify any cache, and nothing would report its recovery.
+  const until = recovery && new Map(listConfiguredCaches(config)).has(cache) ? { cache, recovery, pagedAt } : undefined;
+  const trigger = {
+    subject: message.subject,
+    firstParagraph: message.chat.body.split('\n\n', 1).join().slice(0, maxParagraphLength).toWellFormed(),
+    pagedAt,
+    expiresAt,
+    ...(page.kind === 'emptied' && { isKeyLoss: true }),
+  };
+  const closedBy = recovery && !until ? 'person' : toOpen.closedBy;
+  return resolutions.set(toOpen.key, { wanted: 'open', closedBy, pagedAt, trigger, until, group, problemSince });
+};
+
+/** Returns the message to send. It promises a recovery only if the record awaits one. */
+export const withResolver = (message: Message, isAwaited: boolean): Message => {
+  const { toOpen } = message.pager;
+  return toOpen && !isAwaited && Recovery.safeParse(toOpen.closedBy).success
+    ? { ...message, pager: { ...message.pager, toOpen: { ...toOpen, closedBy: 'person' } } }
+    : message;
+};

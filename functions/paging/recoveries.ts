@@ -1,0 +1,68 @@
+import type { AwaitedRecovery, EntryChanges, IncidentEntries, IncidentEntry } from '../contract/incident-record.ts';
+import type { Recoveries } from '../contract/tracked-incidents.ts';
+import type { PassReport } from '../ports.ts';
+import { isOutageAlert, listOpenIncidents, parseDedupKey } from './incidents.ts';
+import { isSettled, route, toOpenEntry, toResolution } from './route.ts';
+
+/*
+ * Finds the incidents that no page will resolve. A run ends before the cause of its incident does, and a function may
+ * stop before it has recorded its page. Everything here is pure.
+ *
+ * Invariant: an incident is resolved only if a recovery was observed after the last page for each of its causes.
+ */
+
+/** Lists the recoveries of a cache that open incidents are waiting for. */
+export const listAwaitedRecoveries = (entries: IncidentEntries, cache: string): readonly string[] =>
+  [...entries.values()].flatMap(({ until = [] }) =>
+    until.flatMap((cause) => (cause.cache === cache ? cause.recovery : [])),
+  );
+
+/** Removes the causes that have ended, and resolves the incidents that have none left. */
+export const applyRecoveries = (
+  entries: IncidentEntries,
+  { byCache, now }: { readonly byCache: ReadonlyMap<string, Recoveries>; readonly now: Date },
+): EntryChanges => {
+  const hasEnded = ({ cache, recovery, pagedAt }: AwaitedRecovery): boolean =>
+    Object.entries({ ...byCache.get(cache) }).some(
+      ([name, at = '']) => name === recovery && Date.parse(at) > Date.parse(pagedAt),
+    );
+  return new Map(
+    [...entries].flatMap(([key, entry]) => {
+      if (!entry.until?.some(hasEnded)) return [];
+      const until = entry.until.filter((cause) => !hasEnded(cause));
+      return [[key, until.length > 0 ? { ...entry, until } : route(entry, toResolution(now.toISOString()))]];
+    }),
+  );
+};
+
+/** A function records its page in the outage record within this time. */
+const recordingMs = 30_000;
+
+/**
+ * Resolves the incidents of ended outages that no outage record lists, because no page will. A trigger that is still
+ * pending is sent first, because it may be the only report of a failed run.
+ */
+export const resolveUnlistedIncidents = (
+  entries: IncidentEntries,
+  { startedAt, checks, mayBeOpen = [], now }: PassReport & { readonly now: Date },
+): EntryChanges => {
+  const recordedUntil = new Date(startedAt - recordingMs).toISOString();
+  const hasEnded = (key: string, { pagedAt }: IncidentEntry): boolean => {
+    const { datastore, alert } = parseDedupKey(key);
+    const { isAvailable, outage } = { ...checks.get(datastore) };
+    const listed = listOpenIncidents(outage);
+    if (!isOutageAlert(alert) || listed.includes(alert) || pagedAt > recordedUntil) return false;
+    // During an outage, an incident must not be resolved before its successor is open.
+    return isAvailable === true || (listed.length > 0 && pagedAt < (outage?.downSince ?? ''));
+  };
+  const assumed = mayBeOpen.flatMap((key) => {
+    const entry = entries.get(key);
+    const isKnown = entry && (entry.wanted === 'open' || !isSettled(entry, now.getTime()));
+    return isKnown ? [] : [[key, toOpenEntry(recordedUntil)] as const];
+  });
+  const resolved = [...entries, ...assumed].flatMap(([key, entry]) => {
+    const awaitsPage = entry.wanted === 'open' && entry.closedBy === 'page' && !entry.pending.includes('trigger');
+    return awaitsPage && hasEnded(key, entry) ? [[key, route(entry, toResolution(now.toISOString()))] as const] : [];
+  });
+  return new Map([...assumed, ...resolved]);
+};

@@ -1,0 +1,455 @@
+import { describe, expect, test } from '@jest/globals';
+import type { Outage } from '../../../functions/contract/journal.ts';
+import type { Page } from '../../../functions/contract/page.ts';
+import type { Recoveries, Recovery } from '../../../functions/contract/tracked-incidents.ts';
+import { createPassFinisher } from '../../../functions/paging/io/finish-pass.ts';
+import type { CacheCheck, Pager } from '../../../functions/ports.ts';
+import { dayMs, minuteMs } from '../../../functions/shared/time.ts';
+import { stage } from '../../support/ports.ts';
+import { east, now, west } from '../../support/sessions.ts';
+import { question } from './a-page-of-each-kind.ts';
+import { aPage, aPagingRegion, type Call, type Fate, keyOf } from './a-paging-region.ts';
+
+const at = (minutes: number) => new Date(now + minutes * minuteMs).toISOString();
+const [alarm, ok] = [aPage({ opensKey: 'ALARM' }), aPage({ resolvesKeys: ['ALARM'] })];
+const loss = aPage({ kind: 'emptied', occasion: 'flush', resolvedBy: 'keys' });
+const backup = (resolvedBy: Recovery, rest: Partial<Page> = {}) =>
+  aPage({ kind: 'backup', occasion: 'failed', resolvedBy, ...rest });
+const outageWith = (incidents: string[], downSince?: string): Outage => ({
+  since: at(0),
+  downSince,
+  told: [],
+  incidents,
+  revision: 1,
+});
+
+const setUp = (...config: Parameters<typeof aPagingRegion>) => {
+  const region = aPagingRegion(...config);
+  const [monitor, step] = [region.start({ isScheduled: true }), region.start()];
+  const fail = (targets: Call['to'][], fate: Fate = { failure: 'rejected' }) => {
+    region.fate = ({ to }) => (targets.includes(to) ? fate : {});
+  };
+  return {
+    region,
+    monitor,
+    step,
+    fail,
+    /** Sends a page while these calls are rejected. */
+    send: async (pager: Pager, page: Page, ...failing: Call['to'][]) => {
+      fail(failing);
+      const result = await pager.page(page).catch(() => 'failed');
+      fail([]);
+      return result;
+    },
+    /** Runs a pass every minute. Returns what the pager topic was offered meanwhile. */
+    passes: async (count: number, check?: CacheCheck) => {
+      const known = region.offered.length;
+      for (let pass = 0; pass < count; pass++) {
+        await region.advance(minuteMs);
+        await monitor.retry(
+          check && { startedAt: region.clock.now().getTime(), checks: new Map([['sessions', check]]) },
+        );
+      }
+      return region.offered.slice(known);
+    },
+    recover: (recoveries: Recoveries, pager = step) =>
+      pager.resolveRecovered([{ cache: 'sessions', observe: () => recoveries }]),
+  };
+};
+
+describe('a rejected message', () => {
+  test('is sent again by the next pass, with its time and without the rest of its page', async () => {
+    const { region, step, send, passes } = setUp();
+    const page = { ...question, expiresAt: at(15) };
+    expect(await send(step, page, 'trigger')).toBe('NotPaged');
+    expect(JSON.stringify([...region.entries])).not.toContain('task-token');
+    expect(await passes(5)).toEqual(['trigger APPROVE']);
+    const [sent, resent] = [region.emails[0], region.incidents[0]?.message];
+    expect(sent?.body).toContain('task-token');
+    expect([resent?.subject, resent?.body.split('\n\n')[0]]).toEqual([sent?.subject, sent?.body.split('\n\n')[0]]);
+    expect(resent?.body).toContain(`a page from ${at(0).slice(0, 10)} ${at(0).slice(11, 19)} UTC`);
+    expect(region.entries.get(keyOf('APPROVE'))?.trigger).toBeUndefined();
+  });
+
+  test('precedes the next trigger if it is a resolution, so that the next outage opens its own incident', async () => {
+    const { region, monitor, send } = setUp();
+    await send(monitor, alarm);
+    await send(monitor, ok, 'resolve');
+    await send(monitor, alarm);
+    expect(region.incidents.map(({ isOpen }) => isOpen)).toEqual([false, true]);
+  });
+
+  test('is reported as NOT PAGED once, and then hourly', async () => {
+    const { region, step, fail, send, passes } = setUp();
+    const countNotices = () => region.emails.filter(({ subject }) => subject.startsWith('NOT PAGED')).length;
+    await send(step, alarm, 'trigger', 'email');
+    fail(['trigger']);
+    await passes(60);
+    expect(countNotices()).toBe(1);
+    await passes(1);
+    expect([countNotices(), region.entries.get(keyOf('ALARM'))?.pendingSince]).toEqual([2, at(0)]);
+  });
+
+  test.each<[string, Page, Page, string[]]>([
+    ['an outage that has ended', alarm, ok, []],
+    ['a key loss that was accepted', loss, aPage({ resolvesKeys: ['EMPTIED/flush'] }), ['EMPTIED/flush']],
+  ])('about %s opens %j', async (_, page, resolution, alerts) => {
+    const { region, monitor, send, passes } = setUp();
+    await send(monitor, page, 'trigger');
+    await send(monitor, resolution, 'trigger');
+    await passes(6);
+    expect([region.incidents.map(({ alert }) => alert), region.listOpen(), region.entries.size]).toEqual([
+      alerts,
+      [],
+      0,
+    ]);
+  });
+
+  test.each<[string, Page, number]>([
+    ['an approval request that has expired', { ...question, expiresAt: at(1) }, 0],
+    ['a page whose last attempt is a day old', alarm, dayMs - minuteMs],
+  ])('is dropped if it is %s', async (_, page, idleMs) => {
+    const { region, step, send, passes } = setUp();
+    await send(step, page, 'trigger');
+    await region.advance(idleMs);
+    expect(await passes(5)).toEqual([]);
+  });
+
+  test('does not wait behind the others if more are pending than one write holds', async () => {
+    const { region, monitor, send, passes } = setUp();
+    for (let cache = 0; cache < 120; cache++) await send(monitor, { ...ok, datastore: `cache-${cache}` }, 'resolve');
+    await send(monitor, alarm, 'trigger');
+    const offered = await passes(1);
+    expect([offered[0], offered.length]).toEqual(['trigger ALARM', 121]);
+    await passes(2);
+    expect([...region.entries.keys()]).toEqual([keyOf('ALARM')]);
+  });
+});
+
+describe('a page that no topic accepts', () => {
+  test.each<[string, 'monitor' | 'step', Page, string[]]>([
+    ["a run's failure is kept", 'step', aPage({ kind: 'failed', opensKey: 'HELP' }), ['HELP']],
+    ['a key loss is kept', 'monitor', loss, ['EMPTIED/flush']],
+    ['an approval request is withdrawn', 'step', { ...question, expiresAt: at(15) }, []],
+    ['a page that the next pass would send again is withdrawn', 'monitor', alarm, []],
+  ])('%s', async (_, sender, page, open) => {
+    const it = setUp();
+    expect(await it.send(it[sender], page, 'trigger', 'email')).toBe('failed');
+    await it.passes(5);
+    expect(it.region.listOpen()).toEqual(open);
+  });
+
+  test('is resolved if it was withdrawn but has arrived', async () => {
+    const { region, monitor, fail, passes } = setUp();
+    fail(['trigger', 'email'], { failure: 'lost' });
+    await monitor.page(alarm).catch(() => {});
+    await passes(1);
+    expect(region.incidents.map(({ isOpen }) => isOpen)).toEqual([false]);
+  });
+
+  test.each<Call['to'][]>([['email'], ['email', 'resolve']])(
+    'leaves the incident open if it was a resolution, and the outage returns before the next pass (%s %s rejected)',
+    async (...failing) => {
+      const { region, monitor, send, passes } = setUp();
+      await send(monitor, alarm);
+      await passes(5);
+      await send(monitor, ok, ...failing);
+      await passes(2);
+      expect(region.listOpen()).toEqual(['ALARM']);
+    },
+  );
+});
+
+describe('without faults', () => {
+  test('an incident that an operator has resolved stays resolved until the next page', async () => {
+    const { region, monitor, passes } = setUp();
+    await monitor.page(alarm);
+    for (const incident of region.incidents) incident.isOpen = false;
+    expect(await passes(10)).toEqual([]);
+    await monitor.page(alarm);
+    expect(region.listOpen()).toEqual(['ALARM']);
+  });
+
+  test.each([
+    [1, ['resolve ALARM']],
+    [2, []],
+  ])('a resolution %d minutes after its trigger is followed by %j', async (minutes, repeats) => {
+    const { region, monitor, passes } = setUp();
+    await monitor.page(alarm);
+    await passes(minutes);
+    await monitor.page(ok);
+    expect([await passes(5), region.entries.size]).toEqual([repeats, 0]);
+  });
+
+  test.each([
+    [undefined, 1],
+    [at(0), 1],
+    [at(1), 2],
+  ])('a later page about a problem since %s makes %d incidents', async (problemSince, count) => {
+    const { region, monitor, passes } = setUp();
+    await monitor.page(alarm);
+    await passes(5);
+    await monitor.page({ ...alarm, problemSince });
+    expect(region.incidents).toHaveLength(count);
+  });
+
+  test('the entry of an incident that only an operator resolves is deleted', async () => {
+    const { region, step, passes } = setUp();
+    await step.page(aPage({ kind: 'separated', occasion: 'run-1' }));
+    expect([await passes(2), region.entries.size, region.listOpen()]).toEqual([[], 0, ['SEPARATED/run-1']]);
+  });
+});
+
+describe('while the journal fails', () => {
+  test('a page waits one second at most, and its late write is stopped', async () => {
+    const { region, step, fail } = setUp();
+    fail(['read', 'write'], { latencyMs: 600 });
+    let isSent = false;
+    void step.page(alarm).then(() => {
+      isSent = true;
+    });
+    await region.advance(1000);
+    expect([isSent, region.listOpen()]).toEqual([true, ['ALARM']]);
+    fail(['read'], { latencyMs: 1500 });
+    void step.page(aPage({ opensKey: 'HELD' }));
+    await region.advance(5000);
+    expect(region.entries.has(keyOf('HELD'))).toBe(false);
+  });
+
+  test('a new outage is not undone by the pending resolution of the last one, and gets its own incident', async () => {
+    const { region, monitor, send, passes } = setUp();
+    await send(monitor, alarm);
+    await send(monitor, ok, 'resolve');
+    await region.advance(5 * minuteMs);
+    await send(monitor, alarm, 'read');
+    await passes(4);
+    expect(region.incidents.map(({ isOpen }) => isOpen)).toEqual([false, true]);
+  });
+
+  test.each<[string, Call['to'][], Fate, string[]]>([
+    ['accepted', ['read'], { failure: 'rejected' }, []],
+    ['accepted, after a write whose response was lost', ['write'], { failure: 'lost' }, []],
+    ['rejected', ['read', 'trigger'], { failure: 'rejected' }, ['trigger ALARM']],
+    ['rejected by every topic', ['read', 'trigger', 'email'], { failure: 'rejected' }, []],
+  ])('a trigger that was %s is followed by %j', async (_, failing, fate, resent) => {
+    const { monitor, fail, passes } = setUp();
+    fail(failing, fate);
+    await monitor.page(alarm).catch(() => {});
+    fail([]);
+    expect(await passes(5)).toEqual(resent);
+  });
+
+  test("another function's later page has the last word", async () => {
+    const { region, monitor, step, send, passes } = setUp();
+    await send(monitor, alarm, 'read', 'trigger');
+    await region.advance(1000);
+    await step.page(ok);
+    expect(await passes(5)).toEqual([]);
+  });
+
+  test('a function that does not retry writes what it has sent, and otherwise makes no call', async () => {
+    const { region, monitor, send } = setUp();
+    await send(monitor, alarm, 'read');
+    await monitor.flush();
+    expect(region.entries.get(keyOf('ALARM'))?.wanted).toBe('open');
+    const calls: Call[] = [];
+    region.fate = (call) => {
+      calls.push(call);
+      return {};
+    };
+    await monitor.flush();
+    expect(calls).toEqual([]);
+  });
+
+  test.each([
+    [3, ['ALARM']],
+    [4, []],
+  ])('after a cold start and %d minutes without a recorded pass, %j stays open', async (minutes, open) => {
+    const { region, monitor, send } = setUp();
+    const { journal, log } = stage().ports;
+    const finishPass = (pager: Pager) =>
+      createPassFinisher(
+        { clock: region.clock, journal, log, pager },
+        { ...region.settings, name: 'WatchCaches', caches: ['sessions'], alert: 'ALARM' },
+      )({
+        startedAt: region.clock.now().getTime(),
+        checks: new Map([['sessions', { isAvailable: true, outage: undefined }]]),
+      });
+    await finishPass(monitor);
+    await send(monitor, alarm, 'read');
+    await region.advance(minutes * minuteMs);
+    await finishPass(region.start({ isScheduled: true }));
+    expect(region.listOpen()).toEqual(open);
+  });
+});
+
+describe('an incident that no page will resolve', () => {
+  test.each<[boolean, string, CacheCheck, Page?]>([
+    [true, 'clients can write', { isAvailable: true, outage: undefined }],
+    [false, 'the outage record lists it', { isAvailable: true, outage: outageWith(['ALARM']) }],
+    [false, 'it is not about an outage', { isAvailable: true, outage: undefined }, aPage({ opensKey: 'DIFFERENCE' })],
+    [false, 'a key loss continues it', { isAvailable: true, outage: undefined }, { ...loss, opensKey: 'ALARM/1' }],
+    [false, 'it is about another cache', { isAvailable: true, outage: undefined }, { ...alarm, datastore: 'carts' }],
+    [false, 'a later outage has no incident yet', { isAvailable: false, outage: outageWith([], at(1)) }],
+    [true, 'a later outage has its own', { isAvailable: false, outage: outageWith(['HELD'], at(1)) }],
+    [false, 'its outage goes on', { isAvailable: false, outage: outageWith(['HELD'], at(0)) }],
+    [false, 'the outage may go on', { isAvailable: false, outage: outageWith(['HELD']) }],
+  ])('is resolved: %s, if %s', async (isResolved, _, check, page = alarm) => {
+    const { region, step, passes } = setUp();
+    await step.page(page);
+    await passes(1, check);
+    expect(region.incidents.map(({ isOpen }) => isOpen)).toEqual([!isResolved]);
+  });
+
+  test('is opened first if its trigger is pending, and is left alone while its sender may still record it', async () => {
+    const { region, monitor, step, send, passes } = setUp();
+    const check = { isAvailable: true, outage: undefined };
+    await send(step, aPage({ kind: 'failed', opensKey: 'HELP' }), 'trigger', 'email');
+    expect(await passes(2, check)).toEqual(['trigger HELP', 'resolve HELP']);
+    await step.page(alarm);
+    await region.advance(29_000);
+    await monitor.retry({ startedAt: region.clock.now().getTime(), checks: new Map([['sessions', check]]) });
+    expect(region.listOpen()).toEqual(['ALARM']);
+  });
+
+  test.each<[string, Page | undefined, string[]]>([
+    ['nothing', undefined, ['resolve HELP']],
+    ['a pending trigger', aPage({ opensKey: 'HELP' }), ['trigger HELP']],
+    ['a pending resolution', aPage({ resolvesKeys: ['HELP'] }), ['resolve HELP']],
+  ])('may have been paged from memory, and the record has %s', async (_, page, offered) => {
+    const { region, monitor, step, send } = setUp();
+    if (page) await send(step, page, 'trigger', 'resolve');
+    await region.advance(minuteMs);
+    region.offered.length = 0;
+    const checks = new Map([['sessions', { isAvailable: true, outage: undefined }]]);
+    await monitor.retry({ startedAt: region.clock.now().getTime(), checks, mayBeOpen: [keyOf('HELP')] });
+    expect(region.offered).toEqual(offered);
+  });
+});
+
+describe('an incident that waits for a recovery', () => {
+  test('is resolved once, and only by its own recovery after its last page', async () => {
+    const { region, step, recover } = setUp();
+    await step.page(backup('backup'));
+    await region.advance(10 * minuteMs);
+    await step.page(backup('backup'));
+    await region.advance(20 * minuteMs);
+    await recover({ backup: at(5), cutover: at(20), pruning: undefined });
+    expect(region.listOpen()).toEqual(['BACKUP/failed']);
+    await recover({ backup: at(20) });
+    await recover({ backup: at(30) });
+    expect(region.offered.slice(2)).toEqual(['resolve BACKUP/failed']);
+  });
+
+  test('stays open until both its causes have ended', async () => {
+    const { region, step, recover } = setUp();
+    await step.page(backup('backup'));
+    await step.page(backup('pruning'));
+    await region.advance(10 * minuteMs);
+    await recover({ pruning: at(5) });
+    expect(region.listOpen()).toEqual(['BACKUP/failed']);
+    await recover({ backup: at(6) });
+    expect(region.listOpen()).toEqual([]);
+  });
+
+  test("is not resolved by another cache's recovery", async () => {
+    const { region, step } = setUp();
+    await step.page(backup('backup'));
+    await step.resolveRecovered([{ cache: 'carts', observe: () => ({ backup: at(5) }) }]);
+    expect(region.listOpen()).toEqual(['BACKUP/failed']);
+  });
+
+  test('says that an operator must resolve it, if it is not recorded', async () => {
+    const { region, step, send } = setUp();
+    await send(step, backup('backup'));
+    await send(step, backup('backup'), 'write');
+    await send(region.start({ hasRecord: false }), backup('backup'));
+    await send(step, backup('backup', { datastore: 'not-configured' }));
+    await send(step, backup('backup', { datastore: undefined }));
+    expect(region.emails.map(({ pager }) => pager.toOpen?.closedBy)).toEqual(['backup', ...Array(4).fill('person')]);
+  });
+});
+
+describe('the notes of 0.8.0', () => {
+  const tracked = 'sessions tracked incidents';
+  const group = { since: at(0), outages: { sessions: at(0) } };
+  const groupKey = `ALARM/${east}/${at(0)}` as const;
+  const grouped = aPage({
+    datastore: undefined,
+    caches: ['sessions'],
+    opensKey: groupKey,
+    group: { ...group, region: east },
+  });
+  const groupEnded = aPage({ datastore: undefined, caches: ['sessions'], resolvesKeys: [groupKey] });
+
+  test('follow the incidents that wait for a recovery', async () => {
+    const { region, step, recover } = setUp();
+    await step.page({ ...loss, datastore: 'source', recoveryOf: 'sessions' });
+    await step.page(backup('backup'));
+    expect(JSON.parse(region.notes.get(tracked) ?? '')).toEqual([
+      { key: 'BACKUP/failed', until: 'backup', pagedAt: at(0) },
+      { key: 'EMPTIED/flush', datastore: 'source', until: 'keys', pagedAt: at(0) },
+    ]);
+    await region.advance(minuteMs);
+    await recover({ backup: at(1), keys: at(1) });
+    expect([region.notes.get(tracked), region.listOpen()]).toEqual(['[]', []]);
+  });
+
+  test('are taken over, with a resolution that was still to be sent and a recovery that is not known', async () => {
+    const { region, recover, passes } = setUp();
+    const later = { key: 'FAILED/run-2', pagedAt: at(-9), until: 'later' };
+    const incidents = [
+      { key: 'EMPTIED/flush', datastore: 'source', until: 'keys', pagedAt: at(-9) },
+      { key: 'FAILED/run-1', until: 'test', pagedAt: at(-9), hasEnded: true },
+    ];
+    region.notes.set(tracked, JSON.stringify([...incidents, later]));
+    await recover({ keys: at(-1) });
+    await passes(5);
+    expect(region.offered.toSorted()).toEqual(['resolve EMPTIED/flush', 'resolve FAILED/run-1']);
+    expect(JSON.parse(region.notes.get(tracked) ?? '')).toEqual([later]);
+  });
+
+  test.each([true, false])('follow a grouped incident, with pager %s', async (pager) => {
+    const { region, monitor } = setUp({ pager });
+    const readNotes = () => [east, west].map((each) => region.notes.get(`_caches incidents of ${each}`));
+    await monitor.page(grouped);
+    expect(await monitor.listGroups([east, west])).toEqual([grouped.group]);
+    expect(readNotes().map((text) => text && JSON.parse(text))).toEqual([[group], undefined]);
+    await region.advance(5 * minuteMs);
+    await monitor.page(groupEnded);
+    await region.advance(5 * minuteMs);
+    expect([await monitor.listGroups([east, west]), readNotes()]).toEqual([[], ['[]', undefined]]);
+    expect(region.entries.size).toBe(pager ? 1 : 0);
+  });
+
+  test('give their grouped incidents and their leases to the record', async () => {
+    const { region, monitor } = setUp();
+    const lease = { cause: 'timeout', cache: 'carts', region: west, since: at(0), expiresAt: at(1) };
+    region.notes.set(`_caches incidents of ${east}`, JSON.stringify([group]));
+    region.notes.set('_caches shared incidents', JSON.stringify([lease]));
+    await monitor.listGroups([east]);
+    await monitor.renewLease(keyOf('HELD'), { ...lease, cache: 'sessions', expiresAt: at(2) });
+    expect([...region.entries.keys()]).toEqual([keyOf(groupKey, '_caches'), keyOf('HELD')]);
+    const listCaches = async () => (await monitor.listLeases()).map(({ cache }) => cache);
+    expect(await listCaches()).toEqual(['sessions', 'carts']);
+    await region.advance(minuteMs);
+    expect(await listCaches()).toEqual(['sessions']);
+  });
+
+  test('a grouped page that cannot be recorded is not sent', async () => {
+    const { region, monitor, send } = setUp();
+    expect([await send(monitor, grouped, 'write'), region.emails]).toEqual(['failed', []]);
+  });
+});
+
+test('without a pager, a page does not use the journal', async () => {
+  const { region, step, recover } = setUp({ pager: false });
+  const calls: Call['to'][] = [];
+  region.fate = ({ to }) => {
+    calls.push(to);
+    return {};
+  };
+  await step.page(backup('backup'));
+  await recover({ backup: at(1) });
+  expect(calls).toEqual(['email']);
+});
