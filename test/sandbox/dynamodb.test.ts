@@ -2,9 +2,11 @@ import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
+import { incidentStore, putOnlyIncidentStore } from '../../functions/aws/incident-record.ts';
 import { journal } from '../../functions/aws/journal.ts';
 import type { ApprovalTerms } from '../../functions/contract/approval.ts';
 import type { Intent } from '../../functions/contract/journal.ts';
+import { toOpenEntry } from '../../functions/paging/route.ts';
 import type { Journal } from '../../functions/ports.ts';
 import type { Operation } from '../../sandbox/aws/service.ts';
 import { createDynamodb } from '../../sandbox/aws/services/dynamodb.ts';
@@ -266,7 +268,18 @@ test("the simulated DynamoDB matches dynalite's responses and changes for every 
       }
     };
   const operations = Object.entries(dynamodb.operations).map(([name, run]) => [name, compared(name, run)]);
-  const port = journal(frontWorld([{ id: 'dynamodb', operations: Object.fromEntries(operations) }]).world);
+  const { world } = frontWorld([{ id: 'dynamodb', operations: Object.fromEntries(operations) }]);
+  const port = journal(world);
+  const useRecord = async (): Promise<void> => {
+    const keys = Array.from({ length: 50 }, (_, index) => `failover/cache-${index}/${region}/ALARM/${at(0)}`);
+    for (const store of [incidentStore(world), putOnlyIncidentStore(world)])
+      for (const entry of [toOpenEntry(at(0)), undefined]) {
+        const snapshot = await store?.read();
+        for (const _ of ['writes', 'conflicts'])
+          await snapshot?.write(new Map(keys.map((key) => [key, entry])), new AbortController().signal);
+      }
+    expect(answers.map(({ ours }) => ours)).toEqual(answers.map(({ theirs }) => theirs));
+  };
   let runs = 0;
   const property = fc.asyncProperty(fc.array(act, { maxLength: 14 }), async (acts) => {
     runs += 1;
@@ -274,5 +287,5 @@ test("the simulated DynamoDB matches dynalite's responses and changes for every 
     for (const one of acts) await one(port, `sessions-${runs}`).catch(() => {});
     expect(answers.map(({ ours }) => ours)).toEqual(answers.map(({ theirs }) => theirs));
   });
-  await fc.assert(property, { numRuns: 30 }).finally(dynalite.close);
+  await fc.assert(property, { numRuns: 30 }).then(useRecord).finally(dynalite.close);
 });

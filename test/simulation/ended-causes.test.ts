@@ -98,7 +98,7 @@ test('a rejected resolution is repeated', () =>
 test('without the journal, a failed backup opens an incident that asks to be resolved manually', () =>
   told(asInit('spares'), async (stage, gdf) => {
     await backUpAll(stage, gdf);
-    stage.faults.add({ service: 'dynamodb', operation: 'PutItem', region: home }, { kind: 'timeout-before' });
+    stage.faults.add({ service: 'dynamodb', operation: 'UpdateItem', region: home }, { kind: 'timeout-before' });
     await failBackup(stage, gdf);
     expect(listIncidents(stage, 'BACKUP')).toMatchObject([{ text: expect.stringContaining(resolutionNotes.person) }]);
   }));

@@ -39,6 +39,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/original-id.test.ts',
     'test/simulation/ready-predicts.test.ts',
     'test/simulation/recurring-stalls.test.ts',
+    'test/simulation/resent-pages.test.ts',
     'test/simulation/restore-all.test.ts',
     'test/simulation/restore-several.test.ts',
     'test/simulation/shared-incidents.test.ts',
@@ -67,6 +68,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   'Further upgrades. test/upgrade/upgrade.test.ts plays a failover and a restore with the newest release.': [
     'test/upgrade/earlier-releases.test.ts',
     'test/upgrade/newest-release.test.ts',
+    'test/upgrade/open-incidents.test.ts',
     'test/upgrade/restore-notes.test.ts',
   ],
   'An upgrade in place. Each synthesises the stacks of a release, and those of today in both layouts.': [

@@ -21,8 +21,8 @@ interface Monitor extends Pick<Settings, 'config' | 'region'> {
 /** Each note is a billed write, so only every third pass writes one. After as long, a pass has also been missed. */
 const noteIntervalMs = 2.5 * minuteMs;
 
-/** Longer than the time between two notes. A journal that fails from the start of an outage to its page leaves more. */
-const minGapMs = 3.5 * minuteMs;
+/** A late pass delays a note by less. A journal that fails from the start of an outage until its page delays it by more. */
+const minGapMs = 4.5 * minuteMs;
 
 /** Returns the last step of each pass, which sends whatever the pager topic has not accepted yet. It never rejects. */
 export const createPassFinisher = (

@@ -70,5 +70,5 @@ export const aJournal = async () => {
   });
   const journalWith = (options?: Parameters<typeof frontWorld>[1]): Journal =>
     journal(frontWorld([dynamodb], options).world);
-  return { kept: journalWith(), journalWith };
+  return { kept: journalWith(), journalWith, dynamodb };
 };

@@ -47,7 +47,7 @@ test('a secondary that is not receiving data is not backed up, and a page is sen
     parameters: { read: async () => answered(undefined) },
     topology: { readMember: async () => answered({ role: 'SECONDARY', primary: 'host', shards: [] }) },
     functions: { touchCache: async () => ({ local: { shards: [{ keys: 1, heartbeat: { writtenAt: 0 } }] } }) },
-    pager: { page: async (page: Page) => pages.push(messageOf(page).subject) },
+    pager: { page: async (page: Page) => pages.push(messageOf(page).subject), resolveRecovered: async () => {} },
   } as never;
   const copy = { ...catalog, replicationGroups: { [home]: 'sessions-use1', [away]: 'copy' } };
   const settings = { config: { ...config, backups: { catalog: copy } }, region: home };

@@ -28,6 +28,8 @@ const aRegion = (clusters: Readonly<Record<string, ClusterView>> = {}, region = 
     meter: { record: ([{ value }]: [{ value: number }]) => seen.ages.push(value) },
     objects: { list: async () => files, read: async () => JSON.stringify(manifest) },
     pager: {
+      flush: async () => {},
+      resolveRecovered: async () => {},
       page: async (page: Page) => seen.pages.push(`${messageOf(page).subject}\n${messageOf(page).body}`),
     },
     parameters: { read: async () => answered<unknown>(undefined) },

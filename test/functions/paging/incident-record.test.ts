@@ -262,8 +262,8 @@ describe('while the journal fails', () => {
   });
 
   test.each([
-    [3, ['ALARM']],
-    [4, []],
+    [4, ['ALARM']],
+    [5, []],
   ])('after a cold start and %d minutes without a recorded pass, %j stays open', async (minutes, open) => {
     const { region, monitor, send } = setUp();
     const { journal, log } = stage().ports;
