@@ -7,7 +7,7 @@ import { acceptLoss, flush, replaceCluster } from '../test/stage/lost-keys.ts';
 import { backUpAll, collectIncidents, initDefaults } from '../test/stage/nights.ts';
 import { missingRule, rotationAndRepair } from '../test/stage/shared-causes.ts';
 import { moveToIdleStandby, plannedMove, quarterHourlyStalls, shardMaintenance } from '../test/stage/silent-causes.ts';
-import { releasedHandlers } from '../test/upgrade/released.ts';
+import { newestRelease, releasedHandlers } from '../test/upgrade/released.ts';
 import { median, printTable } from './table.ts';
 
 const seeds = [1, 2, 3];
@@ -58,19 +58,19 @@ const causes: readonly Cause[] = [
   { about: 'maintenance of three shards', shape: 'sharded-spares', story: shardMaintenance([0, 1, 2, 0, 0], 8) },
 ];
 
-/** Counts the incidents for each cause, and compares them with those of 0.7.0's functions. */
+/** Counts the incidents for each cause, and compares them with those of the newest release's functions. */
 export const printIncidentsPerCause = async (): Promise<void> => {
-  const released = await releasedHandlers('0.7.0');
+  const released = await releasedHandlers(newestRelease);
   const rows = [];
   for (const cause of causes) {
     const [before, now] = [await playSeeds(cause, released), await playSeeds(cause)];
     rows.push({
       cause: cause.about,
-      'incidents, 0.7.0': formatCounts(before),
+      [`incidents, ${newestRelease}`]: formatCounts(before),
       incidents: formatCounts(now),
-      'left open, 0.7.0': formatCounts(before.map(listOpen)),
+      [`left open, ${newestRelease}`]: formatCounts(before.map(listOpen)),
       'left open': formatCounts(now.map(listOpen)),
-      'first after, 0.7.0': formatDelay(before),
+      [`first after, ${newestRelease}`]: formatDelay(before),
       'first after': formatDelay(now),
     });
   }
