@@ -9,6 +9,7 @@ import type { PrintOptions } from '../../output/format-advice.ts';
 import { selectNotes } from '../../output/notes.ts';
 import { indented, type Line, type Piece, table } from '../../output/text.ts';
 import { isRegionUnreachable, listUnreachableCodes } from '../datastore/read-region.ts';
+import { toPagerJson } from '../readiness/pager-topic.ts';
 import { hasSplitIncident, hasStrandedIncident } from '../services/service-layout.ts';
 import { areAllServicesCurrent, formatServiceLines, toServicesJson } from '../services/service-status.ts';
 import { formatHeadline, formatHeadlineNotes } from '../status/report.ts';
@@ -119,6 +120,7 @@ export const toCacheStatusJson = (cacheState: CacheState) => ({
     clusters: clusterPair?.map(({ id, view }) => ({ id, status: valueOrUndefined(view)?.status })),
     published: valueOrUndefined(published),
     outage: valueOrUndefined(notes)?.outage,
+    ...toPagerJson(region, cacheState.pagerFailures),
     ...(backup && { newestBackup: toBackupJson(backup, cacheState.now), restoreTests: valueOrUndefined(notes)?.tests }),
   })),
 });

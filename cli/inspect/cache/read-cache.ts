@@ -57,6 +57,7 @@ import { openRegionJournal } from '../../aws/region-journal.ts';
 import type { Connection, Session } from '../../aws/session.ts';
 import { getAdapter, shareRead } from '../../aws/shared.ts';
 import { type NamedDatastore, resolveDatastoreOrCache, selectDatastores } from '../../config/datastores.ts';
+import type { PagerFailure } from '../readiness/pager-topic.ts';
 import { evaluateServiceStates, readServices } from '../services/read-services.ts';
 import { getServiceLayout, type ServiceLayout } from '../services/service-layout.ts';
 import type { BackgroundRead } from '../status/notes.ts';
@@ -102,6 +103,8 @@ export interface CacheState {
   /** The datastore that the cluster belongs to, if any. */
   readonly sourceDatastore: string | undefined;
   readonly regions: readonly CacheRegion[];
+  /** Only `gdf status` sets this, from one read for all caches. */
+  readonly pagerFailures?: readonly PagerFailure[];
   /** The last good backup in either Region. */
   readonly lastGoodBackup?: Manifest | undefined;
   /** The reason why the latest backup of the active cluster is suspect, if it is. */

@@ -14,6 +14,7 @@ import { readDnsTarget } from '../../aws/dns-target.ts';
 import type { Session } from '../../aws/session.ts';
 import { getAdapter } from '../../aws/shared.ts';
 import { type RunningGameDay, readGameDay } from '../../runs/running-game-day.ts';
+import type { PagerFailure } from '../readiness/pager-topic.ts';
 import { evaluateServiceStates, readServices } from '../services/read-services.ts';
 import { getServiceLayout, type ServiceLayout } from '../services/service-layout.ts';
 import type { BackgroundRead } from '../status/notes.ts';
@@ -40,6 +41,8 @@ export interface Status {
   readonly backgroundReads?: readonly BackgroundRead[];
   readonly services?: readonly RegionalServiceState[];
   readonly layout?: ServiceLayout;
+  /** Only `gdf status` sets this, from one read for all caches. */
+  readonly pagerFailures?: readonly PagerFailure[];
   /** The last primary change in the journals, or the Region that recorded it if that Region is not responding. */
   readonly lastChange: Intent | { readonly unreadIn: Region } | undefined;
 }

@@ -26,6 +26,7 @@ import {
   listRegionReadiness,
 } from '../datastore/datastore-readiness.ts';
 import type { Status } from '../datastore/read-status.ts';
+import { buildPagerRow, type PagerFailure, selectPagerFailures } from '../readiness/pager-topic.ts';
 import type { Finding, Row } from '../readiness/rows.ts';
 import { buildServiceReadinessRow, type ServiceReadiness } from '../services/service-readiness.ts';
 import type { NextStep } from '../status/steps.ts';
@@ -43,6 +44,11 @@ const titles = ['NAME', 'READY', 'FALLBACK', 'FALLBACK TEST', 'FINDINGS'] as con
 
 type PrintSession = Pick<Session, 'config' | 'flags' | 'awsFlags' | 'target'>;
 
+export interface ReadinessData extends OverviewData {
+  readonly services: readonly ServiceReadiness[];
+  readonly pagerFailures: readonly PagerFailure[];
+}
+
 /** The readiness details for one Region. */
 type Check = Row & { readonly region: Region; readonly failure?: string };
 
@@ -58,14 +64,18 @@ interface ReadyEntry extends NoteSubject {
 }
 
 /** Formats `gdf ready` for several datastores and caches: one row each, followed by findings and next steps. Pure. */
-export const formatReadyOverview = (
-  overview: OverviewData & { readonly services: readonly ServiceReadiness[] },
-  session: PrintSession,
-): readonly Line[] => {
+export const formatReadyOverview = (overview: ReadinessData, session: PrintSession): readonly Line[] => {
   const unreachableRegions = listUnreachableRegions(overview);
   const entries = [
-    ...overview.datastores.map((item) => buildDatastoreEntry(item, session)),
-    ...overview.caches.map((item) => buildCacheEntry(item, session)),
+    ...overview.datastores.map((item) =>
+      withPagerFailures(
+        buildDatastoreEntry(item, session),
+        selectPagerFailures(overview.pagerFailures, item.datastore),
+      ),
+    ),
+    ...overview.caches.map((item) =>
+      withPagerFailures(buildCacheEntry(item, session), selectPagerFailures(overview.pagerFailures, item.cache)),
+    ),
   ].map((entry) => withServices(entry, overview.services));
   // During an outage, non-blocking findings can wait. They are still listed in the table.
   const isOutage = unreachableRegions.length > 0 || entries.some((item) => item.isInOutage);
@@ -170,6 +180,14 @@ const withServices = (entry: ReadyEntry, entries: readonly ServiceReadiness[]): 
   const isUnknown =
     entry.cells.READY !== noCell && entry.cells.READY !== approvalCell && services.some((item) => !item.isReady);
   const READY = isBlocked ? noCell : isUnknown ? warning('unknown') : entry.cells.READY;
+  return { ...entry, cells: { ...entry.cells, READY }, checks: [...entry.checks, ...checks] };
+};
+
+const withPagerFailures = (entry: ReadyEntry, failures: readonly PagerFailure[]): ReadyEntry => {
+  if (failures.length === 0) return entry;
+  const checks = failures.map((failure): Check => ({ region: failure.region, ...buildPagerRow(failure) }));
+  // During an outage, `NO` would suggest that an approval or a restore is pointless.
+  const READY = entry.isInOutage ? entry.cells.READY : noCell;
   return { ...entry, cells: { ...entry.cells, READY }, checks: [...entry.checks, ...checks] };
 };
 

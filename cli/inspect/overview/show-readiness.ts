@@ -21,39 +21,39 @@ import {
   summariseReadiness,
 } from '../datastore/datastore-readiness.ts';
 import { readStatus, type Status } from '../datastore/read-status.ts';
+import { buildPagerRow, listPagerReadiness, readPagerFailures, withPagerSummary } from '../readiness/pager-topic.ts';
 import { formatConclusionLine, formatRowLines } from '../readiness/rows.ts';
-import {
-  buildServiceReadinessRow,
-  readServiceReadiness,
-  type ServiceReadiness,
-  withServiceSummary,
-} from '../services/service-readiness.ts';
+import { buildServiceReadinessRow, readServiceReadiness, withServiceSummary } from '../services/service-readiness.ts';
 import { getClusterModeMismatchWarning } from './cluster-mode.ts';
-import { ignoredCachesWarning, type OverviewData } from './frame.ts';
-import { formatReadyOverview } from './ready-overview.ts';
+import { ignoredCachesWarning } from './frame.ts';
+import { formatReadyOverview, type ReadinessData } from './ready-overview.ts';
 
 /**
  * Prints the problems that `Reconcile` found in each Region that would affect the next failover. Returns the exit
- * status, which is 1 if a problem blocks a failover, if a Region has not run a check recently, or during an outage.
+ * status, which is 1 if a problem blocks a failover, if a Region has not run a check recently, if a pager topic keeps
+ * rejecting messages, or during an outage.
  */
 export const showReadiness = async (connection: Connection, name: string | undefined): Promise<number> => {
   const session = await openSession(connection);
   const { datastores, caches } = selectDatastoresAndCaches(session.config, name, connection);
   const reads = datastores.map(([item, datastore]) => readStatus(session, item, datastore));
-  const [statuses, { states: cacheStates, failures }, services] = await Promise.all([
+  const selected = [...datastores, ...caches.shown];
+  const [statuses, { states: cacheStates, failures }, services, pagerFailures] = await Promise.all([
     Promise.all(reads),
     readCaches(session, caches).then(async (read) => ({
       ...read,
       states: await withGroupFindings(session, read.states),
     })),
-    readServiceReadiness(session, [...datastores, ...caches.shown]),
+    readServiceReadiness(session, selected),
+    readPagerFailures(session, selected),
   ]);
   const datastoreResults = statuses.flatMap((status) => listRegionReadiness(session, status));
   const cacheResults = cacheStates.flatMap(evaluateCacheReadiness);
+  const pagerResults = listPagerReadiness(pagerFailures, selected);
   const [isJson, isOverview] = [connection.output === 'json', statuses.length + cacheStates.length > 1];
   const format = isOverview ? formatReadyOverview : formatDetailLines;
-  if (isJson) terminal.printData([...datastoreResults, ...cacheResults, ...services]);
-  else terminal.print(...format({ datastores: statuses, caches: cacheStates, services }, session));
+  if (isJson) terminal.printData([...datastoreResults, ...cacheResults, ...services, ...pagerResults]);
+  else terminal.print(...format({ datastores: statuses, caches: cacheStates, services, pagerFailures }, session));
   terminal.printMessage(
     ...failures,
     ...cacheStates.flatMap(getCacheSettingWarnings),
@@ -63,8 +63,8 @@ export const showReadiness = async (connection: Connection, name: string | undef
     [...summariseReadiness(datastoreResults), ...summariseCacheReadiness(cacheResults)],
     services,
   );
-  if (!isJson) terminal.print(...conclusions.map(formatConclusionLine));
-  const notReadyResults = [...cacheResults, ...services].filter((item) => !item.isReady);
+  if (!isJson) terminal.print(...withPagerSummary(conclusions, pagerFailures).map(formatConclusionLine));
+  const notReadyResults = [...cacheResults, ...services, ...pagerResults].filter((item) => !item.isReady);
   const affectsExitStatus = notReadyResults.some(
     ({ datastore }) => caches.affectsExitStatus || Object.hasOwn(session.config.datastores, datastore),
   );
@@ -79,7 +79,7 @@ const ignoredOutageWarning = warning(
 );
 
 const formatDetailLines = (
-  { datastores, caches, services }: OverviewData & { readonly services: readonly ServiceReadiness[] },
+  { datastores, caches, services, pagerFailures }: ReadinessData,
   session: Session,
 ): readonly Line[] => [
   ...datastores
@@ -92,6 +92,7 @@ const formatDetailLines = (
   ...caches.flatMap(formatCutoverLines),
   ...caches.flatMap((item) => formatOutageLines(item, session.flags)),
   ...services.flatMap((item) => formatRowLines(session, buildServiceReadinessRow(item))),
+  ...pagerFailures.flatMap((item) => formatRowLines(session, buildPagerRow(item))),
   '',
   ...datastores.flatMap((item) => formatCurrentStatusLines(item, session)),
 ];

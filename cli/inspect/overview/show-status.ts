@@ -12,6 +12,7 @@ import { listOpenProblems } from '../datastore/open-problems.ts';
 import { getReportedRole, listRegionReads, type RegionStatus } from '../datastore/read-region.ts';
 import { readStatus, type Status } from '../datastore/read-status.ts';
 import { formatDatastoreStatus } from '../datastore/status-lines.ts';
+import { readPagerFailures, selectPagerFailures, toPagerJson } from '../readiness/pager-topic.ts';
 import { hasSplitIncident, hasStrandedIncident } from '../services/service-layout.ts';
 import { areAllServicesCurrent, toServicesJson } from '../services/service-status.ts';
 import { ignoredCachesWarning, type OverviewData } from './frame.ts';
@@ -28,10 +29,19 @@ export const showStatus = async (
   const session = await openSession(connection);
   const { datastores, caches } = selectDatastoresAndCaches(session.config, name, connection);
   return async () => {
-    const [statuses, { states: cacheStates, failures }] = await Promise.all([
+    const [datastoreReads, { states: cacheReads, failures }, pagerFailures] = await Promise.all([
       Promise.all(datastores.map(([item, datastore]) => readStatus(session, item, datastore))),
       readCaches(session, caches),
+      readPagerFailures(session, [...datastores, ...caches.shown]),
     ]);
+    const statuses = datastoreReads.map((item) => ({
+      ...item,
+      pagerFailures: selectPagerFailures(pagerFailures, item.datastore),
+    }));
+    const cacheStates = cacheReads.map((item) => ({
+      ...item,
+      pagerFailures: selectPagerFailures(pagerFailures, item.cache),
+    }));
     assertValidCredentials(
       session,
       statuses.flatMap(({ regions }) => regions.map(({ region, group }) => [region, group] as const)),
@@ -109,5 +119,6 @@ const toRegionJson = (regionState: RegionStatus, status: Status) => {
     outage: valueOrUndefined(incident)?.outage,
     claim: valueOrUndefined(incident)?.claim,
     approval: valueOrUndefined(incident)?.approval,
+    ...toPagerJson(region, status.pagerFailures),
   };
 };

@@ -9,7 +9,7 @@ import { gdf } from '../../output/programs.ts';
 import type { Line } from '../../output/text.ts';
 import { compact } from '../../output/text.ts';
 import { toUnreachableCode } from '../status/notes.ts';
-import { toStepNote, withoutDeferredSteps } from '../status/steps.ts';
+import { type NextStep, toStepNote, withoutDeferredSteps } from '../status/steps.ts';
 import type { OverviewData } from './frame.ts';
 import { buildSparseTable, formatOverviewHeadline, listUnreachableRegions } from './frame.ts';
 import type { StatusEntry } from './status-entries.ts';
@@ -66,7 +66,12 @@ const formatStepLines = (entries: readonly StatusEntry[], options: PrintOptions)
   const actions = entries.flatMap(({ steps }) => steps.map(({ action }) => action));
   const isCheckFirst = entries.some(({ steps }) => steps.some(({ code }) => code === 'CheckTimeout'));
   const restoreLines = formatRestoreLines(entries, flags);
-  const otherLines = formatNotes(entries, listStepNotes, { ...options, style: 'strong' });
+  const formatSteps = (isSelected: (step: NextStep) => boolean): readonly Line[] =>
+    formatNotes(entries, (entry) => listStepNotes({ ...entry, steps: entry.steps.filter(isSelected) }), {
+      ...options,
+      style: 'strong',
+    });
+  const otherLines = formatSteps(({ code }) => code !== 'TestPager');
   const waitsForProgress = entries.some(({ steps }) =>
     steps.some(({ action, command }) => action === 'wait' && command),
   );
@@ -75,6 +80,8 @@ const formatStepLines = (entries: readonly StatusEntry[], options: PrintOptions)
     ...(isCheckFirst ? [...otherLines, ...restoreLines] : [...restoreLines, ...otherLines]),
     ...(actions.includes('retry') ? [formatStepLine(formatRetryHint('status', flags))] : []),
     ...(waitsForProgress ? [formatStepLine(`To watch the progress: ${gdf} status --watch${flags}`)] : []),
+    // The steps that end an outage come first, even those of a lower severity.
+    ...formatSteps(({ code }) => code === 'TestPager'),
   ];
 };
 

@@ -11,9 +11,10 @@ import {
 } from '../../../functions/paging/lead/reachability.ts';
 import { isSplitFinding } from '../../../functions/restart/split-caches.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
-import { formatOwnNotes, type Note } from '../../output/notes.ts';
+import { formatOwnNotes, isUrgent, type Note } from '../../output/notes.ts';
 import type { Line } from '../../output/text.ts';
 import { availabilityStyles, hang, indented } from '../../output/text.ts';
+import { describePagerFailure, type PagerFailure, pagerTestHint } from '../readiness/pager-topic.ts';
 import { listServiceNotes } from '../services/service-status.ts';
 import { buildUnreadNote, listClientNotes, listPathNotes } from './notes.ts';
 import { formatWritesLines, isStillWriting, type WritesNote } from './recent-writes.ts';
@@ -48,14 +49,15 @@ interface CacheFindings extends Pick<HeadlineInput, 'clients' | 'summary' | 'mov
  */
 export const buildStatusReport = (
   findings: CacheFindings,
-  context: ServiceContext,
+  context: ServiceContext & { readonly pagerFailures?: readonly PagerFailure[] },
   options: PrintOptions,
 ): StatusReport => {
-  const { name, cache, services = [], inUse } = context;
+  const { name, cache, services = [], inUse, pagerFailures = [] } = context;
   const { clients, summary } = findings;
   const move = findings.move ?? (inUse === undefined ? undefined : ({ stage: 'past', to: inUse } as const));
   const isWritable = clients.state === 'served';
-  const steps = withoutDeferredSteps(listSteps({ ...findings, move }, context, options.config));
+  const ownSteps = withoutDeferredSteps(listSteps({ ...findings, move }, context, options.config));
+  const steps = ownSteps.toSpliced(ownSteps.findLastIndex(isUrgent) + 1, 0, ...pagerFailures.map(toPagerStep));
   const actions = steps.flatMap((step) => formatStep(step, options));
   const input = {
     datastore: name,
@@ -115,6 +117,15 @@ const listSteps = (
     ...(needsPathCheck ? listRegionsWithoutPath(cache, query).map(adviseOnMissingPath) : []),
   ].flatMap((step) => step || []);
 };
+
+/** As a blocker, it stays in the overview even if each row has a more urgent step. */
+const toPagerStep = (failure: PagerFailure): NextStep => ({
+  code: 'TestPager',
+  action: 'fix',
+  severity: 'blocker',
+  text: describePagerFailure(failure),
+  command: pagerTestHint,
+});
 
 export const findTimeoutStep = (clients: Pick<Availability, 'timeout'>): NextStep | undefined =>
   clients.timeout && {
