@@ -60,6 +60,7 @@ test('a second Region outage opens a new incident, as does a cache that is dead 
     expect(named(incidents)).toEqual(['_caches ALARM', '_caches ALARM', 'legacy ALARM']);
   }));
 
+const withoutJournal = [...oneEach, 'failover-caches-unwatched'].sort();
 const watch = { function: 'WatchCaches', region: away } as const;
 const publish = { ...watch, service: 'sns', operation: 'Publish' } as const;
 
@@ -69,13 +70,9 @@ test.each([
   ['the function crashes before it', { ...publish, nth: 1 }, 'crash-before', ['_caches ALARM']],
   ['the function crashes after it', { ...publish, nth: 4 }, 'crash-before', ['_caches ALARM']],
   ['S3 is not responding', { ...watch, service: 's3' }, 'timeout-before', ['_caches ALARM']],
-  ['the journal cannot record the incident', { ...watch, operation: 'PutItem' }, 'deny', oneEach],
-  [
-    'the journal fails altogether',
-    { ...watch, service: 'dynamodb' },
-    'deny',
-    [...oneEach, 'failover-caches-unwatched'].sort(),
-  ],
+  ['the journal cannot record the incident', { ...watch, operation: 'UpdateItem' }, 'deny', withoutJournal],
+  ['the journal fails altogether', { ...watch, service: 'dynamodb' }, 'deny', withoutJournal],
+  ['the note for a downgrade cannot be written', { ...watch, operation: 'PutItem' }, 'deny', ['_caches ALARM']],
 ] as const)('an incident opens if %s', (_, site, kind, expected) =>
   told(grouped, async (stage) => {
     stage.faults.add(site, { kind });
@@ -108,15 +105,16 @@ const refuseOnePage = (stage: Stage, region: string) => {
   });
 };
 
-test('if the pager topic rejects a grouped page, each cache opens its own incident', () =>
+test('if the pager topic rejects a grouped page, each cache opens its own incident, and the page is resent', () =>
   told(grouped, async (stage, gdf) => {
     await backUpAll(stage, gdf);
     refuseOnePage(stage, away);
-    expect(named(await collectIncidents(stage, lose))).toEqual(oneEach);
+    expect(named(await collectIncidents(stage, () => lose(stage, 7)))).toEqual(['_caches ALARM', ...oneEach]);
     await gdf('gdf restore --all');
     await stage.advance(3 * minute);
     refuseOnePage(stage, home);
-    expect(named(await collectIncidents(stage, heal))).toEqual(['carts OVER', 'catalog OVER', 'legacy OVER']);
+    const afterRecovery = named(await collectIncidents(stage, heal));
+    expect(afterRecovery).toEqual(['_caches LEDTO', 'carts OVER', 'catalog OVER', 'legacy OVER']);
   }));
 
 test('one incident opens if MeasureBackups stops, or if it is denied the backups of a cache other than the first', () =>
