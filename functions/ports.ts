@@ -420,6 +420,12 @@ export interface Journal {
    * record of the last failover for longer.
    */
   readonly keep: (datastore: DatastoreName, key: string, text: string) => Promise<void>;
+  /** Like `keep`, but returns false and writes nothing if the text has changed since `from` was read. */
+  readonly replaceNote: (
+    datastore: DatastoreName,
+    key: string,
+    change: { readonly from: string | undefined; readonly to: string },
+  ) => Promise<boolean>;
   readonly readNote: (datastore: DatastoreName, key: string) => Promise<string | undefined>;
 }
 

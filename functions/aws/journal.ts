@@ -181,11 +181,12 @@ const createJournal = (runtime: Runtime, table: ReturnType<typeof journalTable>)
     },
 
     readProbe: (datastore) => table.read({ datastore, item: 'probe' }, ProbeMemory),
-    writeProbe: async (state, previousState) =>
-      void (await table.replace({ datastore: state.datastore, item: 'probe' }, state, {
+    writeProbe: async (state, previousState) => {
+      await table.replace({ datastore: state.datastore, item: 'probe' }, state, {
         member: 'lookedAt',
         expected: previousState?.lookedAt,
-      })),
+      });
+    },
     readAddress: async (datastore, region) =>
       (await table.read({ datastore, item: `address#${region}` }, Address))?.address,
     writeAddress: (datastore, region, address) => table.write({ datastore, item: `address#${region}` }, { address }),
@@ -198,6 +199,8 @@ const createJournal = (runtime: Runtime, table: ReturnType<typeof journalTable>)
         { text, expiresAt: Math.floor(runtime.clock.now().getTime() / 1000) + noteRetentionDays * 86_400 },
       ),
     keep: (datastore, key, text) => table.write({ datastore, item: `note#${key}` }, { text }),
+    replaceNote: (datastore, key, { from, to }) =>
+      table.replace({ datastore, item: `note#${key}` }, { text: to }, { member: 'text', expected: from }),
     readNote: async (datastore, key) => (await table.read({ datastore, item: `note#${key}` }, Note))?.text,
   };
 };

@@ -41,13 +41,25 @@ export type RestoredCluster = z.infer<typeof RestoredCluster>;
 export const CompletedCutovers = z.array(RestoredCluster.required({ usedAt: true }));
 export type CompletedCutover = z.infer<typeof CompletedCutovers>[number];
 
-/** A loss of keys that was paged as `DATA LOST`. It occurred after `since` and was detected at `at`. */
+/** What a `DATA LOST` page says that the cluster no longer shows once it has filled up again. */
+const PendingLossPage = z.object({
+  /** The shards that lost their keys, out of `shardCount`. */
+  shards: z.array(z.string()).readonly(),
+  shardCount: z.number(),
+  /** The cache forbids INFO, or does not report which keys expire. */
+  isCauseUnknown: z.boolean().optional(),
+});
+export type PendingLossPage = z.infer<typeof PendingLossPage>;
+
+/** A loss of keys that is paged as `DATA LOST`. It occurred after `since` and was detected at `at`. */
 const KeyLoss = z.object({
   since: Instant,
   at: Instant,
   isFlush: z.boolean(),
   /** A flush removed nearly all keys. Absent up to 0.7.0, which opened no incident for any flush. */
   isFullFlush: z.boolean().optional(),
+  /** Set until `WatchCaches` has sent the page. */
+  pendingPage: PendingLossPage.optional(),
 });
 export type KeyLoss = z.infer<typeof KeyLoss>;
 

@@ -199,6 +199,11 @@ const act: fc.Arbitrary<Act> = fc.oneof(
       (it, datastore) =>
         it.keep(datastore, key, `kept at ${key}`),
   ),
+  fc.tuple(minute, fc.boolean()).map(
+    ([key, wasRead]): Act =>
+      async (it, datastore) =>
+        it.replaceNote(datastore, key, { from: wasRead ? await it.readNote(datastore, key) : undefined, to: key }),
+  ),
   fc.integer({ min: 1, max: 9 }).map(
     (lookedAt): Act =>
       async (it, datastore) => {

@@ -113,3 +113,52 @@ test('the flush of a datastore opens an incident only if it has backups', async 
   });
   expect(incidents).toEqual(matching(/^failover\/sessions\/us-east-1\/EMPTIED\/flush resolved/));
 });
+
+test.each([
+  ['has filled up again', false],
+  ['is down', true],
+])('a loss that could not be paged is paged after a cold start, although the cache %s', async (_, isDown) => {
+  const incidents = await play({ shape: 'spares' }, async (stage) => {
+    const endFault = stage.faults.add({ service: 'sns', region: home }, { kind: '500-before' });
+    await flush(stage);
+    stage.caches.store(home, 200);
+    if (isDown) stage.caches.pause(home);
+    stage.functions.redeploy(home);
+    endFault();
+    await stage.advance(6 * minuteMs);
+  });
+  expect(incidents.filter((incident) => incident.startsWith('failover/'))).toEqual(
+    matching(/EMPTIED\/flush open/, ...(isDown ? [/ALARM open/] : [])),
+  );
+});
+
+test.each([10, 100])('two checks that are %i ms apart open one incident for a loss', async (gapMs) => {
+  const incidents = await play({ shape: 'spares' }, async ({ caches, functions, advance }) => {
+    const check = () => functions.invoke(home, 'WatchCaches', {});
+    // A cold start would keep the two checks apart.
+    await Promise.all([check(), check()]);
+    caches.kill(home);
+    caches.restart(home);
+    await Promise.all([check(), advance(gapMs).then(check)]);
+    await advance(2 * minuteMs);
+  });
+  expect(incidents).toEqual(matching(/EMPTIED\/\S+ open/));
+});
+
+test('a loss is paged once while the journal rejects writes, and is stored afterwards', async () => {
+  const incidents = await play({ shape: 'spares' }, async (stage, gdf) => {
+    const endFault = stage.faults.add(
+      { service: 'dynamodb', region: home, operation: 'PutItem' },
+      { kind: 'throttle' },
+    );
+    stage.caches.kill(home);
+    stage.caches.restart(home);
+    await stage.advance(3 * minuteMs);
+    stage.caches.store(home, 200);
+    endFault();
+    await stage.advance(6 * minuteMs);
+    expect(stage.see.pages().filter(({ detail }) => /^DATA LOST/.test(String(detail?.subject)))).toHaveLength(1);
+    expect((await gdf('gdf status')).text).toMatch(/Keys were lost/);
+  });
+  expect(incidents.filter((incident) => incident.startsWith('failover/'))).toEqual(matching(/EMPTIED\/\S+ open/));
+});

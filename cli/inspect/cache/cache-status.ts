@@ -1,6 +1,7 @@
 import { type DescribedCluster, isClusterIdFree } from '../../../functions/backups/advice/restore-targets.ts';
 import { describePassedTest } from '../../../functions/backups/checks/findings.ts';
 import { getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
+import type { KeyLoss } from '../../../functions/contract/lineage.ts';
 import type { CallResult } from '../../../functions/ports.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
@@ -94,6 +95,9 @@ const formatClusterPairCell = (clusterPair: readonly DescribedCluster[]): Piece 
 const formatCell = <T>(result: CallResult<T>, format: (value: T) => Piece): Piece =>
   result.outcome === 'answered' ? format(result.value) : { text: 'not read', style: 'warn' };
 
+/** `pendingPage` is internal to `WatchCaches`. */
+const toLossJson = (loss: KeyLoss | undefined): KeyLoss | undefined => loss && { ...loss, pendingPage: undefined };
+
 const toInUseJson = (cluster: ObservedCluster | undefined) => cluster && { ...cluster, isAvailable: undefined };
 
 /** A cache's status as JSON. It shares its main fields with a datastore's status, so that scripts can handle both. */
@@ -103,7 +107,7 @@ export const toCacheStatusJson = (cacheState: CacheState) => ({
   readAt: cacheState.now.toISOString(),
   clients: describeCacheClients(cacheState),
   inUse: toInUseJson(evaluateActiveCluster(cacheState)),
-  openLoss: findOpenKeyLoss(cacheState),
+  openLoss: toLossJson(findOpenKeyLoss(cacheState)),
   oldClusterWrites: listWrittenClusters(cacheState).map(({ region, id, host, writes }) => ({
     region,
     id,

@@ -1,6 +1,7 @@
 import type { Outage } from '../../contract/journal.ts';
 import type { Journal, Ports } from '../../ports.ts';
 import { getTimestampAgeMs, minuteMs } from '../../shared/time.ts';
+import type { UnsavedCheck } from '../watch/pending-losses.ts';
 
 /**
  * Keeps each cache's outage record in the function's memory while the journal is failing, so that the outage is paged
@@ -13,6 +14,8 @@ export interface OutageMemory {
   readonly getFailure: (name: string) => unknown;
   /** The caches that may have an incident that their record does not list. Whoever resolves it removes the name. */
   readonly unrecorded: Set<string>;
+  /** By cluster ID. Without them, each check would find a key loss again until the journal accepts it. */
+  readonly unsavedChecks: Map<string, UnsavedCheck>;
 }
 
 interface Entry {
@@ -68,5 +71,6 @@ export const createOutageMemory = ({ clock, journal }: Pick<Ports, 'clock' | 'jo
     journal: { ...journal, readIncident, updateOutage },
     getFailure: (name) => recall(name)?.failure,
     unrecorded,
+    unsavedChecks: new Map(),
   };
 };

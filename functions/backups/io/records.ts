@@ -69,7 +69,7 @@ export const toClusterRecordKey = ({ localRegion: region, name, cache }: LocalCa
 });
 
 /**
- * Reads the key losses that were paged for a cluster. `findUnresolvedLoss` identifies the ones that still need a
+ * Reads the key losses that were detected in a cluster. `findUnresolvedLoss` identifies the ones that still need a
  * decision.
  */
 export const readLosses = async (journal: Journal, key: ClusterRecordKey): Promise<readonly KeyLoss[]> =>

@@ -1,11 +1,11 @@
 import type { WatchPorts } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
+import type { ClusterRecord } from '../../contract/lineage.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { listPagesSinceEnd } from '../../paging/outage-log.ts';
 import { buildDataLossPage, type Rollback } from '../../paging/pages/outage.ts';
-import type { Page } from '../../paging/pages/page.ts';
-import { valueOrUndefined } from '../../shared/call-result.ts';
-import { readClusterRecord, updateClusterRecord } from '../../state/io/cluster-record.ts';
+import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
+import { openClusterRecord, readClusterRecord, updateClusterRecord } from '../../state/io/cluster-record.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import { getClusterCondition } from '../advice/condition.ts';
 import { adviseRollback } from '../advice/rollback.ts';
@@ -17,6 +17,7 @@ import { buildClusterReturnedPage } from '../watch/cache-pages.ts';
 import { applyContentsCheck, applyReplacement, withPendingCount } from '../watch/cluster-record.ts';
 import { findIncidentExpectingLoss } from '../watch/expected-loss.ts';
 import type { CacheAvailability } from '../watch/observation.ts';
+import { listPendingLosses, markLossPaged, type PendingLoss, withUnsavedCheck } from '../watch/pending-losses.ts';
 import { type CompletedCachePass, hasUnconfirmedParameter, markUnconfirmed } from '../watch/plan-problems.ts';
 import { countKeys } from './count-keys.ts';
 import { getMovedAt } from './lineage.ts';
@@ -64,47 +65,99 @@ const pageReturnedCluster = async (
   await updateClusterRecord(ports.journal, key, (record) => withPendingCount(record, false));
 };
 
-/** Pages a key loss, which failed writes would not reveal. Runs in the Region whose cluster serves the clients. */
-export const pageKeyLoss = async (ports: WatchPorts, cacheEntry: WatchedCache, pass: CheckedPass): Promise<void> => {
+/**
+ * Stores and then pages a key loss, which failed writes would not reveal. Runs in the Region whose cluster the clients
+ * use. Returns `deferred` if, after a write conflict, it leaves a loss to another pass.
+ */
+export const pageKeyLoss = async (
+  ports: WatchPorts,
+  cacheEntry: WatchedCache,
+  pass: CheckedPass,
+): Promise<'deferred' | undefined> => {
+  const { id } = pass.localCluster;
+  const [key, unsavedChecks] = [toClusterRecordKey(cacheEntry, id), cacheEntry.memory?.unsavedChecks];
+  // The record is read before the keys are counted, so that an older count can never replace a newer one.
+  const { record: stored, replace } = await openClusterRecord(ports.journal, key);
+  let record = await checkContents(ports, cacheEntry, {
+    pass,
+    record: withUnsavedCheck(stored, unsavedChecks?.get(id)),
+  });
+  const [write] = await Promise.allSettled([replace(record)]);
+  const losses = listPendingLosses(record);
+  const isStored = write.status === 'fulfilled';
+  if (isStored && !write.value) {
+    // The other writer may not have counted the keys.
+    await updateClusterRecord(ports.journal, key, (latest) => withUnsavedCheck(latest, { from: stored, to: record }));
+    return losses.length > 0 ? 'deferred' : undefined;
+  }
+  const from = isStored ? record : stored;
+  if (!isStored) unsavedChecks?.set(id, { from, to: record });
+  for (const loss of losses) {
+    await sendLossPage(ports, cacheEntry, { pass, loss });
+    record = markLossPaged(record, loss);
+    unsavedChecks?.set(id, { from, to: record });
+    if (isStored) await updateClusterRecord(ports.journal, key, (latest) => markLossPaged(latest, loss));
+  }
+  if (!isStored) throw write.reason;
+  unsavedChecks?.delete(id);
+  return undefined;
+};
+
+/** Counts the keys if the cluster is serving clients, and returns its record after that check. */
+const checkContents = async (
+  ports: WatchPorts,
+  cacheEntry: LocalCache,
+  { pass, record }: { readonly pass: CheckedPass; readonly record: ClusterRecord },
+): Promise<ClusterRecord> => {
   const { localRegion, name, cache } = cacheEntry;
-  const { localCluster, parameter } = pass;
+  const { localCluster, parameter, isServing } = pass;
   const member = valueOrUndefined(localCluster.member);
-  if (!member) return;
+  if (!isServing || !member) return record;
   const request = { localRegion, name, datastore: cache, member, count: true };
-  const shardReadings =
-    valueOrUndefined(await touchCaches(withClusterCredentials(ports, localCluster), request))?.local?.shards ?? [];
-  const now = ports.clock.now();
-  const facts = { datastore: name, region: localRegion, at: now.getTime(), shardCount: shardReadings.length };
-  await updateClusterRecord(ports.journal, toClusterRecordKey(cacheEntry, localCluster.id), async (storedRecord) => {
-    const { record, loss } = applyContentsCheck(storedRecord, {
-      read: shardReadings,
-      cache,
-      now,
-      createdAt: member.createdAt,
-      movedAt: getMovedAt(cacheEntry, parameter),
-    });
-    if (!loss) return record;
-    const [state, rollback] = await Promise.all([
-      ports.journal.readReconcile(name),
-      readRollback(ports, cacheEntry, pass),
-    ]);
-    const availability = hasUnconfirmedParameter(pass, state) ? markUnconfirmed(pass.availability) : pass.availability;
-    const backups = { name, cache, backupRegion: localRegion, rollback };
-    const page = buildDataLossPage({ ...facts, ...loss, availability, backups });
-    await sendLossPage(ports, name, page);
-    return record;
+  const response = valueOrUndefined(await touchCaches(withClusterCredentials(ports, localCluster), request));
+  return applyContentsCheck(record, {
+    read: response?.local?.shards ?? [],
+    cache,
+    now: ports.clock.now(),
+    createdAt: member.createdAt,
+    movedAt: getMovedAt(cacheEntry, parameter),
   });
 };
 
 /**
- * If the loss follows an outage that was paged, this page also ends that outage. If the outage's first page expected
- * the loss, this page has the same dedup key, so it opens an incident only if that one is no longer open.
+ * If the cache accepts writes after an outage that was paged, this page also ends that outage. If the outage's first
+ * page expected the loss, this page has the same dedup key, so it opens an incident only if that one is no longer open.
  */
-const sendLossPage = async (ports: WatchPorts, datastore: string, page: Page): Promise<unknown> => {
-  const { outage } = await ports.journal.readIncident(datastore);
-  if (!outage || listPagesSinceEnd(outage).length === 0) return ports.pager.page(page);
+const sendLossPage = async (
+  ports: WatchPorts,
+  cacheEntry: WatchedCache,
+  { pass, loss }: { readonly pass: CheckedPass; readonly loss: PendingLoss },
+): Promise<unknown> => {
+  const { localRegion, name, cache } = cacheEntry;
+  const [state, rollback] = await Promise.all([
+    attempt(() => ports.journal.readReconcile(name)).then(valueOrUndefined),
+    readRollback(ports, cacheEntry, pass),
+  ]);
+  const isServed = pass.availability.state === 'served';
+  const page = buildDataLossPage({
+    ...loss,
+    ...loss.pendingPage,
+    datastore: name,
+    region: localRegion,
+    at: Date.parse(loss.at),
+    availability:
+      isServed && hasUnconfirmedParameter(pass, state) ? markUnconfirmed(pass.availability) : pass.availability,
+    backups: { name, cache, backupRegion: localRegion, rollback },
+  });
+  const { outage } = await ports.journal.readIncident(name);
+  if (!isServed || !outage || listPagesSinceEnd(outage).length === 0) return ports.pager.page(page);
   const opensKey = page.opensIncident ? findIncidentExpectingLoss(outage) : undefined;
-  return pageOnce(ports, { datastore, topic: 'over', skipsDeduplication: true, page: () => ({ ...page, opensKey }) });
+  return pageOnce(ports, {
+    datastore: name,
+    topic: 'over',
+    skipsDeduplication: true,
+    page: () => ({ ...page, opensKey }),
+  });
 };
 
 /** Undefined if the backups cannot be read. Never rejects. */

@@ -119,10 +119,12 @@ const notify = async (
   const availability = pass.availability && applyDnsSync(pass.availability, dnsSync);
   // A key loss comes first, because its page replaces the all-clear. A failure here must not hide the other pages.
   const [keyCheck] = await Promise.allSettled([
-    pass.isServing && availability && pageKeyLoss(ports, cacheEntry, { ...pass, availability }),
+    pass.isInUse && availability && pageKeyLoss(ports, cacheEntry, { ...pass, availability }),
   ]);
+  // An all-clear would resolve the incident that another pass continues for the loss.
+  const isLossDeferred = keyCheck.status === 'fulfilled' && keyCheck.value === 'deferred';
   try {
-    if (checkedCluster && availability)
+    if (checkedCluster && availability && !(isLossDeferred && pass.isServing))
       await pageAvailability(ports, cacheEntry, {
         availability,
         inUse: checkedCluster,

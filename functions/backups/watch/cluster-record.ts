@@ -41,13 +41,10 @@ interface DetectedLoss {
 }
 
 /**
- * Returns the record after a check of the active cluster, and any key loss to page. A partial count never indicates a
- * loss.
+ * Returns the record after a check of the active cluster. A new key loss has a pending page. A partial count never
+ * indicates a loss.
  */
-export const applyContentsCheck = (
-  storedRecord: ClusterRecord,
-  check: ContentsCheck,
-): { readonly record: ClusterRecord; readonly loss?: DetectedLoss } => {
+export const applyContentsCheck = (storedRecord: ClusterRecord, check: ContentsCheck): ClusterRecord => {
   const { read, now } = check;
   const before = isAwaitingCutover(storedRecord) ? markInUse(storedRecord.restored, check) : storedRecord;
   // A serverless cache does not report a replication ID. Its data is reset only when it is recreated.
@@ -57,7 +54,7 @@ export const applyContentsCheck = (
       ? []
       : { shard, stream: (hasNodes ? offset?.stream : check.createdAt) ?? 'unread', keys, expiring, averageTtlMs },
   );
-  if (shards.length === 0 || shards.length < read.length) return { record: before };
+  if (shards.length === 0 || shards.length < read.length) return before;
   const at = now.toISOString();
   const record = {
     ...withPendingCount(before, false),
@@ -66,9 +63,9 @@ export const applyContentsCheck = (
   };
   const keyLoss = detectLoss(before, { ...check, shards });
   const since = new Date(now.getTime() - checkIntervalMs).toISOString();
-  if (!keyLoss) return { record };
-  const { isFlush, isFullFlush } = keyLoss;
-  return { record: withLoss(record, { since, at, isFlush, isFullFlush }), loss: keyLoss };
+  if (!keyLoss) return record;
+  const { isFlush, isFullFlush, ...details } = keyLoss;
+  return withLoss(record, { since, at, isFlush, isFullFlush, pendingPage: { ...details, shardCount: shards.length } });
 };
 
 const detectLoss = (

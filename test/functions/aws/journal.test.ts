@@ -141,6 +141,13 @@ test('if two checks read the same memory, only the first replaces it', async () 
   expect(await kept.readProbe('sessions')).toEqual(at(3));
 });
 
+test('if two writers read the same note, only the first replaces it', async () => {
+  const replace = (from: string | undefined, to: string) => kept.replaceNote('sessions', 'note', { from, to });
+  expect([await replace(undefined, 'a'), await replace(undefined, 'b')]).toEqual([true, false]);
+  expect([await replace('a', 'c'), await replace('a', 'd')]).toEqual([true, false]);
+  expect(await kept.readNote('sessions', 'note')).toBe('c');
+});
+
 test('an item with an unknown member is readable, and one with an unknown value is not', async () => {
   await take('run-1');
   const newer = { ...intent('run-1'), addedLater: 'x' };

@@ -23,7 +23,7 @@ const shard = (keys: number | undefined, more: Partial<ShardReading> = {}): Shar
 });
 const restarted = { offset: { stream: '2', position: 0 } };
 const noted = (...read: ShardReading[]) =>
-  applyContentsCheck({ shards: [] }, { read, cache: {}, now: new Date(ago(minuteMs)) }).record;
+  applyContentsCheck({ shards: [] }, { read, cache: {}, now: new Date(ago(minuteMs)) });
 const check = (held: ClusterRecord, read: ShardReading[], cache = {}) => applyContentsCheck(held, { read, cache, now });
 const full = noted(shard(900));
 const restored = toRestoredRecord(aRestoration());
@@ -44,18 +44,15 @@ test.each([
   ['a loss where INFO is forbidden', shard(900, { offset: undefined }), shard(0, { offset: undefined }), {}, false],
 ])('%s is paged and recorded', (_, before, after, cache, isFlush) => {
   expect(check(noted(before), [after], cache)).toMatchObject({
-    loss: { shards: ['a'], isFlush },
-    record: { losses: [{ since: ago(minuteMs), at: ago(0), isFlush }] },
+    losses: [{ since: ago(minuteMs), at: ago(0), isFlush, pendingPage: { shards: ['a'], shardCount: 1 } }],
   });
 });
 
 test('if INFO is denied, a loss is reported without a cause, even if the application flushes the cache', () => {
   const [before, after] = [shard(900, { offset: undefined }), shard(0, { offset: undefined })];
-  expect(check(noted(before), [after], { flushedOnPurpose: true }).loss).toEqual({
-    shards: ['a'],
-    isFlush: false,
-    isCauseUnknown: true,
-  });
+  expect(check(noted(before), [after], { flushedOnPurpose: true }).losses).toMatchObject([
+    { isFlush: false, pendingPage: { isCauseUnknown: true } },
+  ]);
 });
 
 test.each([
@@ -63,18 +60,17 @@ test.each([
   ['an intentional flush', full, [shard(0)], { flushedOnPurpose: true }],
   ['a smaller cluster that a restore has made', { ...full, restored }, [shard(10, restarted)], {}],
 ])('%s is not a loss', (_, before, read, cache) => {
-  const { record, loss } = check(before, read, cache);
-  expect([loss, record.losses]).toEqual([undefined, undefined]);
+  expect(check(before, read, cache).losses).toBeUndefined();
 });
 
 test('a check with an unreadable shard does not page, and keeps the previous shard state', () => {
   const record = noted(shard(10), shard(900, { shard: 'b' }));
-  expect(check(record, [shard(10), shard(undefined, { shard: 'b' })])).toEqual({ record });
+  expect(check(record, [shard(10), shard(undefined, { shard: 'b' })])).toEqual(record);
   expect(sumShardContents([shard(10), shard(undefined)])).toEqual({});
 });
 
 test('the record of an idle cache does not change', () => {
-  expect(check(full, [shard(900)]).record).toEqual(full);
+  expect(check(full, [shard(900)])).toEqual(full);
 });
 
 const sessions = (keys: number, averageTtlMs: number) => ({ keys, expiring: keys, averageTtlMs });
@@ -92,7 +88,7 @@ test.each([
 
 test("a restored cluster counts as unused until it serves clients, which clears its predecessor's losses", () => {
   const made = { ...withLoss(full, loss), restored };
-  const { record } = check(made, [shard(10)]);
+  const record = check(made, [shard(10)]);
   expect([hasHadClients(made), hasHadClients(record), record.restored, record.losses]).toEqual([
     false,
     true,
@@ -103,7 +99,8 @@ test("a restored cluster counts as unused until it serves clients, which clears 
 
 test('a cluster that someone recreates empty has lost its keys, unless clients had left', () => {
   const lostAfter = (isInUse: boolean) =>
-    check(applyReplacement({ ...full, restored }, { isInUse, isDeleting: true }), [shard(0, restarted)]).loss;
+    check(applyReplacement({ ...full, restored }, { isInUse, isDeleting: true }), [shard(0, restarted)]).losses?.[0]
+      ?.pendingPage;
   expect([lostAfter(true)?.shards, lostAfter(false)]).toEqual([['a'], undefined]);
   expect(applyReplacement({ ...full, restored }, { isInUse: false, isDeleting: false }).restored).toBe(restored);
 });

@@ -384,8 +384,9 @@ test.each([
 });
 
 const lostBetween = (before: object, after: object, cache = serverless) => {
-  const { record } = applyContentsCheck({ shards: [] }, { read: [reading(0, before)], cache, now });
-  return applyContentsCheck(record, { read: [reading(0, after)], cache, now }).loss;
+  const record = applyContentsCheck({ shards: [] }, { read: [reading(0, before)], cache, now });
+  const loss = applyContentsCheck(record, { read: [reading(0, after)], cache, now }).losses?.[0];
+  return loss && { ...loss, ...loss.pendingPage };
 };
 
 test('a serverless cache that loses its keys is paged quietly, without a cause', () => {
@@ -409,10 +410,12 @@ test('losing a few keys, or an intentional flush, is not a loss for a serverless
 
 test('a recreated serverless cache counts as emptied, even if it is flushed intentionally', () => {
   const cache = { ...serverless, flushedOnPurpose: true };
-  const { record } = applyContentsCheck({ shards: [] }, { read: [reading(900)], cache, now, createdAt: a.ago(1e9) });
-  expect(applyContentsCheck(record, { read: [reading(3)], cache, now, createdAt: a.ago(0) }).loss).toMatchObject({
-    isFlush: false,
-  });
+  const record = applyContentsCheck({ shards: [] }, { read: [reading(900)], cache, now, createdAt: a.ago(1e9) });
+  expect(applyContentsCheck(record, { read: [reading(3)], cache, now, createdAt: a.ago(0) }).losses?.[0]).toMatchObject(
+    {
+      isFlush: false,
+    },
+  );
 });
 
 test.each([

@@ -136,6 +136,12 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
       hooks.around('journal.writeReconcile', () => void reconciles.set(memory.datastore, memory)),
     readNote: (_, key) => hooks.around('journal.readNote', () => notes.get(key)),
     note: (_, key, text) => hooks.around('journal.note', () => void notes.set(key, text)),
+    replaceNote: (_, key, { from, to }) =>
+      hooks.around('journal.replaceNote', () => {
+        const isUnchanged = !notes.has(key) || notes.get(key) === from;
+        if (isUnchanged) notes.set(key, to);
+        return isUnchanged;
+      }),
     keep: (_, key, text) => hooks.around('journal.keep', () => void notes.set(key, text)),
   };
 };

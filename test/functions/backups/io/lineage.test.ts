@@ -17,7 +17,8 @@ const aRegion = () => {
   const read = async (_: string, key: string) => stored.get(key);
   const write = async (_: string, key: string, text: string) => stored.set(key, text);
   const list = async () => [...stored.keys()].map((key) => ({ key }));
-  const all = { clock: { now: () => now }, journal: { readNote: read, keep: write }, objects: { list, read, write } };
+  const replaceNote = (cache: string, key: string, { to }: { to: string }) => write(cache, key, to);
+  const all = { clock: { now: () => now }, journal: { readNote: read, replaceNote }, objects: { list, read, write } };
   return {
     ports: (failing = {}) => ({ ...all, ...failing }) as never,
     shared: () => JSON.parse(stored.get(getRestoresKey('catalog')) ?? '[]'),
