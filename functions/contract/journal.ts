@@ -150,7 +150,15 @@ export const Outage = z.object({
   /** The dedup keys of the outage's open incidents. Absent if its pages were sent by release 0.2.0. */
   incidents: z.array(z.string()).readonly().optional(),
   /** The most severe state in the last few minutes, when it began, and when it eased. `gravity` is the severity. */
-  worst: z.object({ gravity: z.number(), since: Instant, easedSince: Instant.optional() }).optional(),
+  worst: z
+    .object({
+      gravity: z.number(),
+      since: Instant,
+      easedSince: Instant.optional(),
+      /** For a cache under `backups`: the start of a more severe state, which counts only once it has persisted. */
+      risingSince: Instant.optional(),
+    })
+    .optional(),
   /** For a cache under `backups`: the error code with which it rejects writes, and when that code last changed. */
   cause: z.object({ refusal: z.string().optional(), since: Instant }).optional(),
   /** For a cache under `backups`: where its last test write timed out. Unlike `cause`, a change is not paged. */

@@ -7,8 +7,8 @@ import { valueOrUndefined } from './call-result.ts';
  * What a timeout says about a cache. A security group drops packets, so a lockout of the functions looks like a failed
  * node. A slow command blocks the server, but its machine still accepts connections.
  *
- * Invariant: a timeout only changes what operators read. It never affects whether a page is sent, its severity, or a
- * promotion, because the application may be locked out too.
+ * Invariant: a timeout never suppresses an outage's first page or affects a promotion, because the application may be
+ * locked out too.
  */
 
 type CheckResult = Pick<TestWrite, 'reach' | 'timeout' | 'delegatedTo'>;

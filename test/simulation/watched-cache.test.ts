@@ -94,11 +94,11 @@ test.each([
 test.each([{}, { operation: 'UpdateItem' }])(
   'an outage is not paged again when the journal recovers from %j',
   (calls) =>
-    play('spares', [/ALARM resolved/], async (stage) => {
+    play('spares', [/east-1\/ALARM resolved/, /west-2\/ALARM resolved/], async (stage) => {
       stage.after(7 * minuteMs, stage.faults.add({ service: 'dynamodb', region: home, ...calls }, { kind: 'deny' }));
       await stall(stage, 13);
       await stage.advance(2 * minuteMs);
-      expect(pages(stage, /^ALARM: catalog/)).toEqual([expect.stringContaining('journal')]);
+      expect(pages(stage, /^ALARM: catalog in us-east-1/)).toEqual([expect.stringContaining('journal')]);
       expect(pages(stage, /caches-unwatched/)).toHaveLength(1);
     }),
 );

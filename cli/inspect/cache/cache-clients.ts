@@ -1,6 +1,7 @@
 import { isUsableStatus } from '../../../functions/backups/catalog.ts';
 import { formatClusterLocation, getIdIfAmbiguous, isSameCluster } from '../../../functions/backups/clusters.ts';
 import { findUnresolvedLoss } from '../../../functions/backups/take/suspect-backup.ts';
+import { isRegionOutage } from '../../../functions/backups/watch/severity.ts';
 import type { AvailabilityVerdict, ClientGroup } from '../../../functions/contract/availability.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import type { Outage } from '../../../functions/contract/journal.ts';
@@ -56,12 +57,13 @@ export const describeCacheClients = (cacheState: CacheState): Pick<Availability,
   return { state, detail: buildHeadline({ summary, clients }, cacheState.cache).line };
 };
 
-const evaluateOutage = (
-  { cause, timeout, since, downSince = since }: Outage,
-  { region, notes }: CacheRegion,
-): Availability => {
-  // Only the other Region has recorded this outage, and that Region does not perform test writes.
-  if (notes.outcome !== 'answered')
+/** Whether the outage is known from test writes. Otherwise, the other Region has only found this one unreachable. */
+const hasFailedWrites = (outage: Outage, { notes, cluster }: CacheRegion): boolean =>
+  notes.outcome === 'answered' || (cluster.outcome === 'answered' && !isRegionOutage(outage));
+
+const evaluateOutage = (outage: Outage, activeRegion: CacheRegion): Availability => {
+  const [{ cause, timeout, since, downSince = since }, { region }] = [outage, activeRegion];
+  if (!hasFailedWrites(outage, activeRegion))
     return { state: 'unserved', detail: `${region} has not responded since ${formatDateTime(downSince)}` };
   const errorReply = cause?.refusal;
   const errorSuffix =
@@ -177,7 +179,7 @@ const evaluateActiveRegion = (cacheState: CacheState): ObservedCluster | undefin
       detail: `${region} returns ${describeWriteRejection({ refusal: errorReply })}`,
     };
   if (outage)
-    return activeRegion.notes.outcome === 'answered'
+    return hasFailedWrites(outage, activeRegion)
       ? { region, condition: 'dead', detail: `${region} is not accepting writes` }
       : { region, condition: 'unseen', detail: `${region} is not responding` };
   return appearsHealthy(activeRegion) &&
@@ -200,7 +202,7 @@ export const findCacheOutage = ({ regions, now }: Pick<CacheState, 'regions' | '
   const activeRegion = regions.find(({ region }) => region === findActiveRegionName(regions));
   // A Region whose parameter is wrong no longer tracks its outage.
   if (!activeRegion || listCacheDifferences([activeRegion]).includes('Unconfirmed')) return undefined;
-  // The other Region records only that this Region is unreachable, which may be a network partition.
+  // The other Region may have recorded only that this Region is unreachable, which may be a network partition.
   const isResponding =
     activeRegion.notes.outcome === 'answered' || isUsableStatus(valueOrUndefined(activeRegion.cluster)?.status);
   return (isResponding ? [activeRegion] : regions)

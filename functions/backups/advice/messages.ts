@@ -81,6 +81,13 @@ export const describeCacheStep = (step: CacheStep, facts: StepFacts): string => 
 export const formatOutageCondition = ({ inUse, isClientRegionUnreachable }: StepFacts): string =>
   `If your application is also failing and ${isClientRegionUnreachable ? inUse.region : 'the cluster'} does not recover soon`;
 
+/** Explains why the recovery Region pages an outage that the clients' Region can also page. */
+export const formatSecondPageNotice = (
+  clientRegion: Region,
+  { mayBeLockout }: { readonly mayBeLockout: boolean },
+): string =>
+  `${mayBeLockout ? 'Clients may be unaffected. ' : ''}${clientRegion} should already have paged this outage. This page is sent in case that one reached no one.`;
+
 export const formatDeletionAdvice = ({ id, region }: Cluster): string =>
   `Find out who deleted ${id} and why. Once the deletion has finished, restore a backup by name in ${region}.`;
 

@@ -3,7 +3,7 @@ import type { ObservedCacheOutage } from '../watch/observed-outage.ts';
 
 /** With `fewerWakes: 'grouped'`, a pass collects the pages that may share an incident and sends them when it ends. */
 export interface PageBatch {
-  /** The caches whose Region is not responding. */
+  /** The caches in other Regions: their Region is not responding, or connections to them time out. */
   readonly outages: DeferredOutage[];
   /** The caches in this Region to which connections time out. */
   readonly timeouts: DeferredOutage[];
@@ -20,6 +20,7 @@ export type SendPage = (options: { readonly isQuiet: boolean }) => Promise<unkno
 export interface DeferredOutage {
   readonly name: string;
   readonly downSince: string;
+  readonly isTimeout: boolean;
   readonly read: () => Promise<ObservedCacheOutage>;
   /** Set if its page is due. */
   readonly send: SendPage | undefined;

@@ -12,12 +12,13 @@ import type { CallResult } from '../../ports.ts';
 import { buildWorkflowListLink } from '../../shared/console-link.ts';
 import { formatDuration } from '../../shared/time.ts';
 import { formatKeyBound } from '../advice/expiry.ts';
+import { formatSecondPageNotice } from '../advice/messages.ts';
 import type { CacheStep } from '../advice/next-step.ts';
 import { getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
 import { formatKeyCount, hasFarFewerKeys } from '../restore/compare-clusters.ts';
 import type { CompletedCacheMove } from '../watch/cache-pages.ts';
 
-/** The Region that sends the page, and the other Region of the affected caches. For timeouts, they are the same. */
+/** The Region that sends the page, and the Region of the affected caches. For timeouts, they may be the same. */
 export interface RegionPair {
   readonly localRegion: Region;
   readonly remoteRegion: Region;
@@ -68,15 +69,19 @@ export const buildRegionDownPage = (pair: RegionPair, { incident, caches, now }:
   };
 };
 
-/** The page for several caches in this Region to which connections time out. They probably share a security group. */
+/** The page for several caches in one Region to which connections time out. They probably share a security group. */
 export const buildTimeoutsPage = (pair: RegionPair, { incident, caches, now }: RegionOutage): Page => ({
   ...getIncidentFields(pair, incident),
   kind: 'began',
   caches: caches.map(({ name }) => name),
-  headline: 'connections time out',
-  clients: { state: 'unserved', detail: `test writes in ${pair.localRegion} failed`, timeout: 'connect' },
-  action: advice`Check that the caches' security groups allow their ports from the groups in network.${pair.localRegion}.securityGroups, and add any missing rule. To see whether they still receive writes, and what to do if they have failed, run: ${gdf('status')}`,
-  facts: caches.map((cache) => `${cache.name}: ${describeBackupAge(cache, { ...pair, now })}.`),
+  headline: isLocal(pair) ? 'connections time out' : `connections still time out in ${pair.remoteRegion}`,
+  runbookSections: ['Restore a cache'],
+  clients: { state: 'unserved', detail: `test writes in ${pair.remoteRegion} failed`, timeout: 'connect' },
+  action: advice`Check that the caches' security groups allow their ports from the groups in network.${pair.remoteRegion}.securityGroups, and add any missing rule. To see whether they still receive writes, and what to do if they have failed, run: ${gdf('status')}`,
+  facts: [
+    ...(isLocal(pair) ? [] : [formatSecondPageNotice(pair.remoteRegion, { mayBeLockout: true })]),
+    ...caches.map((cache) => `${cache.name}: ${describeBackupAge(cache, { ...pair, now })}.`),
+  ],
   opensKey: getGroupedAlertKey(pair, incident),
   group: { ...incident, region: pair.remoteRegion },
 });

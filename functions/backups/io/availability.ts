@@ -9,6 +9,7 @@ import { touchCaches } from '../../state/io/touch-caches.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
 import type { LocalCache } from '../catalog.ts';
+import { isClusterAbsent } from '../parameter/trust.ts';
 import type { CacheAvailability } from '../watch/observation.ts';
 import { getCacheSignals } from '../watch/signals.ts';
 import { withClusterCredentials } from './touch-cluster.ts';
@@ -68,6 +69,8 @@ export const checkCacheAvailability = async (
     isAuthRejected: isAuthError(write?.refusal),
     hasWritableShard,
     failedShard: hasWritableShard ? write?.unwritable?.[0] : undefined,
+    mayHaveWritableShard: write?.unwritable !== undefined && shards.length === 0,
+    isDeleted: isClusterAbsent(member) || valueOrUndefined(member)?.status === 'deleting',
     hasNoReplicas: shards.length > 0 && shards.every(({ nodes }) => nodes === 1),
     name: response?.names?.[0],
   };

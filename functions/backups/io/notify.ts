@@ -33,10 +33,11 @@ import type { PageBatch, SendPage } from '../grouping/batch.ts';
 import { buildCacheMovedPage, type CompletedCacheMove, withJournalFailure } from '../watch/cache-pages.ts';
 import { withPendingCount } from '../watch/cluster-record.ts';
 import { getExpectedLossKey } from '../watch/expected-loss.ts';
-import type { ObservedCacheOutage, RecoveryOptions } from '../watch/observed-outage.ts';
+import { isClientRegionUnreachable, type ObservedCacheOutage, type RecoveryOptions } from '../watch/observed-outage.ts';
 import { buildCacheDownPage, buildCacheRecoveredPage } from '../watch/outage-pages.ts';
-import { mayHaveBeenPaged, type OutagePlan, planOutage } from '../watch/plan-outage.ts';
+import { isDeadInOtherRegion, mayHaveBeenPaged, type OutagePlan, planOutage } from '../watch/plan-outage.ts';
 import { countKeysWithoutWriting, countSourceAndTargetKeys } from './count-keys.ts';
+import { checkForFinishedRestore } from './finished-restore.ts';
 import type { OutageMemory } from './outage-memory.ts';
 import { readBackups } from './read-backups.ts';
 import { readLastCheck, toClusterRecordKey } from './records.ts';
@@ -88,19 +89,20 @@ export const pageAvailability = async (
   const { run, stopped } = from?.downSince ? await readRunningOrStoppedRestore(ports.restores, { name, regions }) : {};
   const runs = { run, stopped: discardIfSuperseded(stopped, movedAt) };
   const now = ports.clock.now();
-  const { to, page } = planOutage(from, {
-    localRegion,
-    published,
-    availability,
-    ...runs,
-    movedAt,
-    startedAt,
-    now: now.getTime(),
-  });
+  const check = { localRegion, published, availability, ...runs, movedAt, startedAt, now: now.getTime() };
+  const plan = planOutage(from, check);
+  const { to } = plan;
   const isRecorded = to === from || (await ports.journal.updateOutage(name, { from, to }));
-  if (isRecorded) await pageOutage(ports, { ...watchedCache, ...checkResult, ...runs, now }, { to, page, movedAt });
+  const isRedundant =
+    plan.page &&
+    to &&
+    isDeadInOtherRegion(check) &&
+    (await checkForFinishedRestore(ports, watchedCache, { outage: to, movedAt }));
+  const page = isRedundant ? undefined : plan.page;
+  if (isRecorded)
+    await pageOutage(ports, { ...watchedCache, ...checkResult, ...runs, now }, { ...plan, page, movedAt });
   watchedCache.checks?.set(name, { isAvailable: availability.state === 'served', outage: from });
-  const mayHaveIncident = memory?.unrecorded.has(name) || (from && mayHaveBeenPaged(from, now.getTime()));
+  const mayHaveIncident = memory?.unrecorded.has(name) || (from && mayHaveBeenPaged(from, check));
   if (isRecorded && mayHaveIncident && (availability.state === 'served' || availability.isAuthRejected)) {
     const { outcome } = await resolveUnrecordedIncident(ports, watchedCache, from);
     if (outcome === 'answered') memory?.unrecorded.delete(name);
@@ -135,7 +137,7 @@ const resolveUnrecordedIncident = (
 const pageOutage = async (
   ports: WatchPorts,
   facts: WatchedCache & Omit<ObservedCacheOutage, 'outage'>,
-  { to, page, movedAt }: OutagePlan & Pick<CutoverContext, 'movedAt'>,
+  { to, page, escalation, movedAt }: OutagePlan & Pick<CutoverContext, 'movedAt'>,
 ): Promise<void> => {
   const { localRegion, name, inUse, availability, batch, memory } = facts;
   const readOptions = async (): Promise<RecoveryOptions> => {
@@ -146,7 +148,9 @@ const pageOutage = async (
   const buildPage = page?.topic === 'over' ? buildCacheRecoveredPage : buildCacheDownPage;
   // Without the journal, only an incident with the usual dedup key is certain to be resolved.
   const mayContinue = sharesIncidents(facts.config) && !memory?.getFailure(name) && !page?.opensNewIncident;
-  const expectedLossKey = mayContinue ? getExpectedLossKey(to) : undefined;
+  // The clients' Region pages the loss, so only its incident can continue.
+  const isLocal = inUse.region === localRegion;
+  const expectedLossKey = mayContinue && isLocal ? getExpectedLossKey(to) : undefined;
   const send: SendPage | undefined =
     page &&
     (({ isQuiet }) =>
@@ -155,21 +159,20 @@ const pageOutage = async (
         ...page,
         page: (outage) => {
           const draft = {
-            ...buildPage({ ...facts, ...options, outage, expectedLossKey }),
+            ...buildPage({ ...facts, ...options, outage, expectedLossKey, escalation }),
             ...(isQuiet && { opensIncident: false }),
           };
           return memory?.getFailure(name) ? withJournalFailure(draft, facts) : draft;
         },
       }));
-  const group =
-    inUse.region === localRegion
-      ? availability.timeout === 'connect' && batch?.timeouts
-      : availability.isRegionUnresponsive && batch?.outages;
+  const isUnseen = isClientRegionUnreachable(facts);
+  const isTimeout = !isUnseen && availability.timeout === 'connect';
+  const group = (isUnseen || isTimeout) && (isLocal ? batch?.timeouts : batch?.outages);
   if (group && to?.downSince) {
-    // A stopped restore concerns only this cache, so its page is not deferred.
+    // A stopped restore or an escalation concerns only this cache, so its page is not deferred.
     const isDeferred = !page?.opensNewIncident && listOpenIncidents(to).length === 0;
     const read = async () => ({ ...facts, ...(options ?? (await readOptions())), outage: to.since });
-    group.push({ name, downSince: to.downSince, read, send: isDeferred ? send : undefined });
+    group.push({ name, downSince: to.downSince, isTimeout, read, send: isDeferred ? send : undefined });
     if (isDeferred) return;
   }
   await send?.({ isQuiet: false });
@@ -236,14 +239,11 @@ const readClusters = async (
     ...cluster,
     view: await attempt(() => ports.clusters.read(cluster.id, cluster.region)),
   });
+  const isUnseen = isClientRegionUnreachable({ localRegion, inUse, availability });
   const [targets, recoveryClusters, used] = await Promise.all([
     Promise.all(listRestoreTargets(cache, { ...inUse, condition: getClusterCondition(availability) }).map(read)),
-    Promise.all(
-      (getSpareId(cache, inUse.region) && inUse.region === localRegion ? listRecoveryClusters(cache, inUse) : []).map(
-        read,
-      ),
-    ),
-    inUse.region === localRegion ? read(inUse) : undefined,
+    Promise.all((getSpareId(cache, inUse.region) && !isUnseen ? listRecoveryClusters(cache, inUse) : []).map(read)),
+    isUnseen ? undefined : read(inUse),
   ]);
   const latestBackup = valueOrUndefined(await backup)?.backup;
   const { view, ...restoreTarget } =

@@ -26,8 +26,8 @@ interface Scope extends RegionPair {
 }
 
 /**
- * Sends the pages that a pass has deferred, with one incident for the caches of each other Region, and one for
- * those in this Region that time out.
+ * Sends the pages that a pass has deferred, with one incident for the caches of each unreachable Region, and one for
+ * those in each Region that time out.
  *
  * Invariant: a cache's individual page skips its incident only if the pager has just accepted a page that lists the
  * cache.
@@ -47,7 +47,8 @@ export const pageBatch = async (ports: BatchPorts, settings: Settings, batch: Pa
       members.flatMap(([name]) => entries.filter((entry) => entry.name === name));
     const outages = sortByConfig(isLocal(scope) ? batch.timeouts : batch.outages);
     const moves = isLocal(scope) ? [] : sortByConfig(batch.moves);
-    await sendGroupedThenIndividual(ports, outages, () => pageOutages(ports, scope, outages));
+    for (const group of Map.groupBy(outages, ({ isTimeout }) => isTimeout).values())
+      await sendGroupedThenIndividual(ports, group, () => pageOutages(ports, scope, group));
     await sendGroupedThenIndividual(ports, moves, () => pageCutovers(ports, scope, moves));
     await resolveEndedIncidents(ports, scope, outages);
   });
@@ -74,7 +75,7 @@ const pageOutages = async (ports: BatchPorts, scope: Scope, outages: readonly De
   const incident = findGroupedIncident(unreachable, { open, now });
   if (!incident) return false;
   const caches = await Promise.all(outages.map(readListedCache));
-  const buildPage = isLocal(scope) ? buildTimeoutsPage : buildRegionDownPage;
+  const buildPage = outages.some(({ isTimeout }) => isTimeout) ? buildTimeoutsPage : buildRegionDownPage;
   return (await ports.pager.page(buildPage(scope, { incident, caches, now }))) !== 'NotPaged';
 };
 

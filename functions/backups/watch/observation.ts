@@ -64,6 +64,10 @@ export interface CacheAvailability extends Availability {
   readonly hasWritableShard?: boolean;
   /** In that case, the first shard that does not. */
   readonly failedShard?: string | undefined;
+  /** Some shards may accept writes, but ElastiCache did not report how many there are. */
+  readonly mayHaveWritableShard?: boolean;
+  /** ElastiCache reports that the cluster is being deleted or does not exist. */
+  readonly isDeleted?: boolean;
   /** No shard has a replica, so a node that restarts or is replaced comes back empty. */
   readonly hasNoReplicas?: boolean | undefined;
   /** What the cache's DNS name resolves to, if it has one. */

@@ -42,6 +42,16 @@ export interface ObservedCacheOutage extends LocalCache, RecoveryOptions {
   readonly hasUnconfirmed?: boolean;
   /** The dedup key for a page that expects a key loss, if the loss may continue its incident. */
   readonly expectedLossKey?: AlertKey | undefined;
+  /** The severity to which the outage has risen since its last page. */
+  readonly escalation?: number | undefined;
   readonly outage: string | undefined;
   readonly now: Date;
 }
+
+/** Whether the clients' Region does not respond to the observing Region, which may be a network partition. */
+export const isClientRegionUnreachable = ({
+  localRegion,
+  inUse,
+  availability,
+}: Pick<ObservedCacheOutage, 'localRegion' | 'inUse' | 'availability'>): boolean =>
+  inUse.region !== localRegion && availability.isRegionUnresponsive;

@@ -36,7 +36,7 @@ import { getIdIfAmbiguous } from '../clusters.ts';
 import { buildDeleteCommand, introduceDeletion, listDeletionSteps } from '../deletion.ts';
 import { type CountedCluster, formatKeyCount, isEmpty } from '../restore/compare-clusters.ts';
 import { describeOrigin, getResumeOptions } from '../restore/empty.ts';
-import type { ObservedCacheOutage } from './observed-outage.ts';
+import { isClientRegionUnreachable, type ObservedCacheOutage } from './observed-outage.ts';
 
 interface AdviceInput extends Omit<ObservedCacheOutage, 'restoreTarget'> {
   /** The active cluster's Region. */
@@ -84,7 +84,7 @@ const toStepFacts = ({
   target: { region: targetRegion, id },
   errorCode: availability.refusal,
   stoppedIn: stopped?.region,
-  isClientRegionUnreachable: inUse.region !== localRegion,
+  isClientRegionUnreachable: isClientRegionUnreachable({ localRegion, inUse, availability }),
 });
 
 const noAutomaticRestore =
@@ -186,16 +186,7 @@ const withAlternativeRegion = (
   guidance: Guidance & { readonly action: Advice },
   input: AdviceInput & { readonly step: CacheStep },
 ): Guidance => {
-  const {
-    name,
-    cache,
-    localRegion,
-    inUse,
-    published,
-    restoreTarget: targetRegion,
-    hasFreeIdInOtherRegion,
-    step,
-  } = input;
+  const { name, cache, inUse, published, restoreTarget: targetRegion, hasFreeIdInOtherRegion, step } = input;
   const recoveryRegion = getRecoveryRegion(cache, published);
   const extraRequests: PageRequest[] = [];
   // An isolated network is the last resort.
@@ -214,24 +205,24 @@ const withAlternativeRegion = (
   const origin = input.availability.isRegionUnresponsive ? 'silent' : undefined;
   const move = { stage: 'offered', from: published, to: recoveryRegion, origin } as const;
   const mayCutOffClients =
-    isOffered && !hasDeclaredPath(cache, move) && targetRegion === recoveryRegion && published === localRegion;
-  const canRestoreLocally = mayCutOffClients && cache.restore[localRegion] !== undefined;
+    isOffered && !hasDeclaredPath(cache, move) && targetRegion === recoveryRegion && !isClientRegionUnreachable(input);
+  const canRestoreInPlace = mayCutOffClients && cache.restore[published] !== undefined;
   const configHint =
-    mayCutOffClients && !canRestoreLocally
-      ? [`To restore it in ${localRegion} instead, ${describeSettingsToAdd(name, cache)}`]
+    mayCutOffClients && !canRestoreInPlace
+      ? [`To restore it in ${published} instead, ${describeSettingsToAdd(name, cache)}`]
       : [];
-  if (canRestoreLocally)
+  if (canRestoreInPlace)
     extraRequests.push(
       buildRestoreDryRunRequest(
         name,
-        localRegion,
-        `To check a restore in ${localRegion} instead, which requires deleting ${inUse.id}`,
+        published,
+        `To check a restore in ${published} instead, which requires deleting ${inUse.id}`,
       ),
     );
   const requests = [...(guidance.requests ?? []), ...extraRequests];
   return {
     ...guidance,
-    action: canRestoreLocally ? advice`${guidance.action} ${formatUnreachableTargetAdvice(move)}` : guidance.action,
+    action: canRestoreInPlace ? advice`${guidance.action} ${formatUnreachableTargetAdvice(move)}` : guidance.action,
     move: isOffered ? move : guidance.move,
     facts: [...configHint, ...guidance.facts],
     ...(requests.length > 0 && { requests }),
@@ -323,11 +314,11 @@ const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
     ...(mayDelete ? [`delete ${id} and restore the cache`] : []),
   ];
   // gdf stops a restore if it can reach a cache that still has its data, but it never stops a cutover.
-  const isRemoteCluster = published !== input.localRegion;
+  const isUnseen = isClientRegionUnreachable(input);
   const dataCondition = isEmpty(keyCount)
     ? 'an empty cache is better than none'
     : 'its data is intact and recent enough';
-  const outageClause = isRemoteCluster ? `, and the cache in ${published} is not responding` : '';
+  const outageClause = isUnseen ? `, and the cache in ${published} is not responding` : '';
   const acceptRequest = toCutoverRequest(
     `To move them anyway after that run has stopped, if you accept the risk that it reports${outageClause}`,
   );
@@ -337,7 +328,7 @@ const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
         ? `${formatOutageCondition(toStepFacts(input))}, ${options.join(', or ')}.`
         : `Repair the cluster in ${published}.`,
     facts: [
-      ...(isRemoteCluster ? [adviseCheckingFirst(input)] : []),
+      ...(isUnseen ? [adviseCheckingFirst(input)] : []),
       formatKeyCount(keyCount),
       advice`Its data may be stale, or may be the data that a rollback discarded. To find out, run: ${compareCommand}`,
       canRestore
@@ -348,7 +339,7 @@ const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
       {
         ...toCutoverRequest(`To move clients to ${target}, if ${dataCondition}${outageClause} ${cutoverRiskCaveat}`),
         ...(keyCount.errorCode === undefined
-          ? { purpose: isRemoteCluster ? 'LeaveWrites' : 'EndOutage', condition: 'if' }
+          ? { purpose: isUnseen ? 'LeaveWrites' : 'EndOutage', condition: 'if' }
           : { condition: 'once' }),
       },
       { ...acceptRequest, input: { ...acceptRequest.input, accept: true }, condition: 'once' },

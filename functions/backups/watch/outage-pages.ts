@@ -4,11 +4,17 @@ import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { getDnsAction } from '../../publication/dns-advice.ts';
+import { mayBeLockout } from '../../shared/cache-timeout.ts';
 import { formatDuration } from '../../shared/time.ts';
 import { getFirstCluster } from '../../state/published-cluster.ts';
 import { getClusterCondition } from '../advice/condition.ts';
 import { formatKeyBound } from '../advice/expiry.ts';
-import { formatPartitionWarning, formatReplacedClusterHint, formatRunningRestore } from '../advice/messages.ts';
+import {
+  formatPartitionWarning,
+  formatReplacedClusterHint,
+  formatRunningRestore,
+  formatSecondPageNotice,
+} from '../advice/messages.ts';
 import type { CacheStep } from '../advice/next-step.ts';
 import { getNextCacheStep, isDeleted, shouldResumeRestore } from '../advice/next-step.ts';
 import { isUsableStatus } from '../catalog.ts';
@@ -17,9 +23,10 @@ import { formatClusterLocation, getIdIfAmbiguous } from '../clusters.ts';
 import { getRemainingKeysBound } from '../contents.ts';
 import { continuationNotice, describeExpectedLoss } from './expected-loss.ts';
 import type { CacheAvailability } from './observation.ts';
-import type { ObservedCacheOutage, RecoveryOptions } from './observed-outage.ts';
+import { isClientRegionUnreachable, type ObservedCacheOutage, type RecoveryOptions } from './observed-outage.ts';
 import { getStepGuidance } from './outage-advice.ts';
 import { markUnconfirmed } from './plan-problems.ts';
+import { describeEscalation } from './severity.ts';
 
 /** The page for a cache without a standby that does not accept writes. */
 export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
@@ -27,7 +34,9 @@ export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
   const { region: published } = outageState.inUse;
   const { region: restoreTarget, id } = getRestoreTarget(outageState);
   const { detail, timeout } = availability;
-  const isLocal = published === localRegion;
+  const isUnseen = isClientRegionUnreachable(outageState);
+  const isSecondPage = published !== localRegion && !isUnseen;
+  const escalation = describeEscalation(outageState.escalation);
   const step = getCacheOutageStep(outageState);
   const expectedLoss = describeExpectedLoss(outageState);
   const opensKey = expectedLoss.length > 0 ? outageState.expectedLossKey : undefined;
@@ -43,12 +52,15 @@ export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
     datastore: name,
     region: localRegion,
     outage,
+    headline: escalation ?? (isSecondPage ? `still failing in ${published}` : undefined),
     runbookSections: ['Restore a cache'],
-    // Another Region can detect only that ElastiCache is not responding. The caches may still be serving clients.
-    clients: isLocal ? { state: 'unserved', detail, timeout } : { state: 'unknown', isLikelyDown: true, detail },
+    // The caches in an unreachable Region may still be serving clients.
+    clients: isUnseen ? { state: 'unknown', isLikelyDown: true, detail } : { state: 'unserved', detail, timeout },
     refusal: availability.refusal,
     ...guidance,
     facts: [
+      ...(escalation ? [`The outage has got worse: ${escalation}.`] : []),
+      ...(isSecondPage ? [formatSecondPageNotice(published, { mayBeLockout: mayBeLockout(availability) })] : []),
       ...describeRunningRestore(outageState),
       ...expectedLoss,
       ...(opensKey ? [continuationNotice] : []),
@@ -57,7 +69,7 @@ export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
         : []),
       ...(stepsWithoutNewRestore.includes(step) ? [] : [describeLatestBackup(outageState)]),
       ...describeSurvivingShards(availability),
-      ...(isLocal ? [] : [withStatement('MayBeCutLink', formatPartitionWarning(localRegion, published))]),
+      ...(isUnseen ? [withStatement('MayBeCutLink', formatPartitionWarning(localRegion, published))] : []),
       ...guidance.facts,
     ],
     execution: (outageState.run ?? outageState.stopped)?.arn,

@@ -5,17 +5,26 @@ import type { ClusterInUse } from '../../contract/restore.ts';
 import { listPagesSinceEnd, trackOutage, wasEndPaged } from '../../paging/outage-log.ts';
 import { isPageDue } from '../../paging/repeat.ts';
 import { getTimestampAgeMs, minuteMs } from '../../shared/time.ts';
-import { toClusterInUse } from '../advice/condition.ts';
+import { getClusterCondition, toClusterInUse } from '../advice/condition.ts';
 import type { CacheAvailability } from './observation.ts';
+import { findUnreportedSeverity, getCacheSeverity, isRegionOutage, trackCacheSeverity } from './severity.ts';
 
 /** A cluster that recovers automatically does so within this time, so no page is sent earlier. */
 const minOutageMs = 3 * minuteMs;
+
+/**
+ * The clients' Region pages for its own outage, but cannot tell whether that page reached anyone. The recovery Region
+ * therefore pages too, after the on-call engineer has had time to start a restore.
+ */
+const secondPageDelayMs = 11 * minuteMs;
 
 interface OutageCheck {
   readonly localRegion: Region;
   /** The Region of the cluster that was checked. */
   readonly published: Region;
   readonly availability: CacheAvailability;
+  /** A restore that is running. */
+  readonly run?: RestoreExecution | undefined;
   /** A stopped restore, if no other restore is running. */
   readonly stopped?: RestoreExecution | undefined;
   /** When clients were moved to the cluster that was checked. */
@@ -28,20 +37,28 @@ interface OutageCheck {
 export interface OutagePlan {
   /** The outage record after this check. */
   readonly to: Outage | undefined;
-  readonly page?: { readonly topic: 'began' | 'over'; readonly since?: number; readonly opensNewIncident?: boolean };
+  readonly page?:
+    | { readonly topic: 'began' | 'over'; readonly since?: number; readonly opensNewIncident?: boolean }
+    | undefined;
+  /** The severity to which the outage has risen, if the page reports that. */
+  readonly escalation?: number | undefined;
 }
 
 /** Plans a page every hour while clients cannot write, and one page when they can write again. */
 export const planOutage = (
   from: Outage | undefined,
-  { localRegion, published, availability, stopped, movedAt, now, startedAt = now }: OutageCheck,
+  { localRegion, published, availability, run, stopped, movedAt, now, startedAt = now }: OutageCheck,
 ): OutagePlan => {
   const { state, isAuthRejected, isRegionUnresponsive } = availability;
   // A cluster that rejects the orchestrator's credentials is responding again. Leaving the outage open would hide the
   // next one.
   const isAvailable = state === 'served' || isAuthRejected;
-  // The clients' Region pages for its own outage. The other Region pages only if the clients' Region cannot.
-  const isDown = published === localRegion ? state === 'unserved' : isRegionUnresponsive;
+  const isUnseen = published !== localRegion && isRegionUnresponsive;
+  const isSecondPage = isDeadInOtherRegion({ localRegion, published, availability });
+  const isDown = published === localRegion ? state === 'unserved' : isUnseen || isSecondPage;
+  // Only the clients' Region pages for a cache that rejects writes, so the recovery Region's wait starts again.
+  if (!isDown && getClusterCondition(availability) === 'refusing' && from?.told.length === 0)
+    return { to: trackOutage(from, { isAvailable: true, since: now, now }) };
   if (!isAvailable && !isDown) return { to: from };
   // A restore ended the outage during this pass, so the pass checked the cluster that clients have left.
   if (isDown && from?.servedSince && getTimestampAgeMs(from.servedSince, now) < now - startedAt) return { to: from };
@@ -52,20 +69,37 @@ export const planOutage = (
   });
   if (!to) return { to };
   if (isAvailable) return wasEndPaged(to) ? { to } : { to, page: { topic: 'over' } };
-  return planOutagePage(
-    withCause(withTimeout(to, availability), { refusal: toClusterInUse(published, availability).refusal, now }),
-    {
-      stopped,
-      now,
-    },
-  );
+  const delayMs = isSecondPage ? secondPageDelayMs : minOutageMs;
+  const { refusal } = toClusterInUse(published, availability);
+  const severity = getCacheSeverity(availability, { isUnseen });
+  const tracked = trackCacheSeverity(withCause(withTimeout(to, availability), { refusal, now }), {
+    severity,
+    delayMs,
+    now,
+  });
+  return isSecondPage && run ? { to: tracked } : planOutagePage(tracked, { stopped, delayMs, now });
 };
 
+/** Whether the recovery Region has the clients' Region's own evidence that the cache is down. */
+export const isDeadInOtherRegion = ({
+  localRegion,
+  published,
+  availability,
+}: Pick<OutageCheck, 'localRegion' | 'published' | 'availability'>): boolean =>
+  published !== localRegion && !availability.isRegionUnresponsive && getClusterCondition(availability) === 'dead';
+
 /** Whether a page was due but none is recorded. A pass may have crashed after sending it. */
-export const mayHaveBeenPaged = (outage: Outage, now: number): boolean =>
-  outage.downSince !== undefined &&
-  getTimestampAgeMs(outage.downSince, now) >= minOutageMs &&
-  listPagesSinceEnd(outage).length === 0;
+export const mayHaveBeenPaged = (
+  outage: Outage,
+  { localRegion, published, now }: Pick<OutageCheck, 'localRegion' | 'published' | 'now'>,
+): boolean => {
+  const isSecondPage = published !== localRegion && !isRegionOutage(outage);
+  return (
+    outage.downSince !== undefined &&
+    getTimestampAgeMs(outage.downSince, now) >= (isSecondPage ? secondPageDelayMs : minOutageMs) &&
+    listPagesSinceEnd(outage).length === 0
+  );
+};
 
 /**
  * A failure soon after a cutover affects a different cluster. It is therefore not a recurrence, and gets its own start
@@ -102,7 +136,10 @@ const withTimeout = (outage: Outage, { timeout }: CacheAvailability): Outage => 
   return previous === timeout ? outage : { ...rest, ...(timeout && { timeout }), revision: outage.revision + 1 };
 };
 
-const planOutagePage = (to: Outage, { stopped, now }: Pick<OutageCheck, 'stopped' | 'now'>): OutagePlan => {
+const planOutagePage = (
+  to: Outage,
+  { stopped, delayMs, now }: Pick<OutageCheck, 'stopped' | 'now'> & { readonly delayMs: number },
+): OutagePlan => {
   const { cause, told: pagesSent, downSince } = to;
   // `trackOutage` sets `downSince` for every failed check.
   const since = Date.parse(String(downSince));
@@ -112,9 +149,11 @@ const planOutagePage = (to: Outage, { stopped, now }: Pick<OutageCheck, 'stopped
   const unreportedChanges = changes
     .filter((time) => time !== undefined)
     .filter((time) => pagesSent.every(({ at }) => at < time));
-  const opensNewIncident = unreportedChanges.some((time) => now - Date.parse(time) >= minOutageMs);
+  const escalation = findUnreportedSeverity(to);
+  const opensNewIncident =
+    escalation !== undefined || unreportedChanges.some((time) => now - Date.parse(time) >= delayMs);
   // The hourly page would report the change before it has persisted, and without opening a new incident.
   const isUpdatePending = unreportedChanges.length > 0 && listPagesSinceEnd(to).some(({ topic }) => topic === 'began');
-  const isDue = now - since >= minOutageMs && (opensNewIncident || (!isUpdatePending && isPageDue(to, 'began', now)));
-  return isDue ? { to, page: { topic: 'began', since, opensNewIncident } } : { to };
+  const isDue = now - since >= delayMs && (opensNewIncident || (!isUpdatePending && isPageDue(to, 'began', now)));
+  return isDue ? { to, page: { topic: 'began', since, opensNewIncident }, escalation } : { to };
 };

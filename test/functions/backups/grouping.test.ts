@@ -96,3 +96,9 @@ test('the page about timeouts names the security groups and each cache, and its 
     getPageIncidents(page).toOpen?.key,
   ]);
 });
+
+test("the recovery Region's page about timeouts names the caches' own security groups", () => {
+  expect(messageOf(buildTimeoutsPage(pair, withoutBackup)).body).toMatch(
+    /network.us-east-1.securityGroups.*may be unaffected/s,
+  );
+});

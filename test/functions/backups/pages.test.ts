@@ -13,6 +13,7 @@ import {
   buildUnreportedCutoverPage,
 } from '../../../functions/backups/watch/cache-pages.ts';
 import { buildCacheDownPage, buildCacheRecoveredPage } from '../../../functions/backups/watch/outage-pages.ts';
+import { severities } from '../../../functions/backups/watch/severity.ts';
 import type { ClusterInUse, RestoreState, StartedRestore } from '../../../functions/contract/restore.ts';
 import { getPageAlerts } from '../../../functions/paging/incidents.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
@@ -69,6 +70,7 @@ const seen = {
 };
 const backedUp = (more: object) => ({ ...seen, backup: answered({ ...manifest, ...more }) });
 const answering = (more: object) => ({ ...seen, availability: { ...seen.availability, ...more } });
+const unseen = answering({ isRegionUnresponsive: true });
 const inUse = (condition: ClusterInUse['condition'], refusal?: string) => ({
   inUse: { region: home, condition, detail: 'd', refusal },
 });
@@ -113,7 +115,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'ALARM|||still responds.*gdf status catalog.*us-east-1 is not responding .the run stops.*us-east-1 is not responding:.*--accept',
-    buildCacheDownPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 9) }),
+    buildCacheDownPage({ ...unseen, unused: { status: 'available' }, countedCluster: counted(away, 9) }),
   ],
   [
     'ALARM|||^(?!.*the cache in us-east-1 (still )?.*respond)',
@@ -323,7 +325,19 @@ test.each<[string, Page, cache?: typeof catalog]>([
     'Unconfirmed|us-east-1 appears to have taken over|Keep writers away from catalog-usw2|',
     buildCacheReplacedPage({ ...seen, localCluster: abroad }, 'why'),
   ],
-  ['ALARM|probably cannot write|restore the cache in us-west-2|--dry-run', buildCacheDownPage(seen)],
+  ['ALARM|probably cannot write|restore the cache in us-west-2|--dry-run', buildCacheDownPage(unseen)],
+  [
+    'ALARM.*still failing in us-east-1|Clients cannot write|the cluster does not recover|^(?!.*partition).*should already have paged',
+    buildCacheDownPage(seen),
+  ],
+  [
+    'ALARM|may be unable to write|security groups|Clients may be unaffected',
+    buildCacheDownPage(answering({ timeout: 'connect' })),
+  ],
+  [
+    'ALARM.*no shard accepts writes|||got worse: no shard',
+    buildCacheDownPage({ ...seen, localRegion: home, escalation: severities.allShardsDown }),
+  ],
   ['ALARM||Free memory.*A restore will not help|', buildCacheDownPage(answering({ refusal: 'OOM' }))],
   [
     'DIFFERENCE||Delete it|',

@@ -12,10 +12,11 @@ import {
   listCacheProblems,
   markUnconfirmed,
 } from '../../../functions/backups/watch/plan-problems.ts';
+import { severities } from '../../../functions/backups/watch/severity.ts';
 import type { Outage } from '../../../functions/contract/journal.ts';
 import { recordOutagePage } from '../../../functions/paging/outage-log.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
-import { aDoubt, ago, answered, atHome, away, catalog, denied, home, now } from './a-backup.ts';
+import { aDoubt, ago, answered, aRun, atHome, away, catalog, denied, home, now } from './a-backup.ts';
 
 const dark = { outcome: 'dark', detail: 'no answer' } as const;
 const absent = { ...denied, code: 'ReplicationGroupNotFoundFault' };
@@ -239,6 +240,14 @@ const checks = {
   '?': { state: 'unknown' },
   l: { state: 'unknown', isAuthRejected: true },
   s: { state: 'unknown', isRegionUnresponsive: true },
+  /** One shard times out, all time out, one is down, one of an unknown number is down, and the cluster is deleted. */
+  o: { state: 'unserved', timeout: 'connect', hasWritableShard: true },
+  t: { state: 'unserved', timeout: 'connect' },
+  p: { state: 'unserved', hasWritableShard: true },
+  u: { state: 'unserved', mayHaveWritableShard: true },
+  d: { state: 'unserved', isDeleted: true },
+  /** Like `x`, while a restore is running. */
+  r: { state: 'unserved' },
 } as const;
 
 /** Each letter is one minute. For the pages, `A` is ALARM, `W` is an ALARM that opens a new incident, and `O` is OK. */
@@ -251,18 +260,55 @@ test.each([
   ['a full cache that dies before its first page', home, 'ffxxxxxx', '   A'],
   ['one that dies just before its hourly page', home, `${'f'.repeat(62)}xxxxx`, `   A${' '.repeat(61)}W`],
   ['one that misses the check of that page', home, `${'f'.repeat(63)}xff`, `   A${' '.repeat(60)}A`],
-  ['an outage that its own Region can page', away, 'xxxxx', ''],
+  ['a dead shard, and then all', home, 'pppppxxxxxxxx', '   A    W'],
+  ['a shard that times out, and then all', home, 'ooooottttt', '   A    W'],
+  ['timeouts, a dead shard and a deletion', home, 'tttttpppppddddd', '   A    W    W'],
+  ['a rise before the first page', home, 'ttdddddd', '   A'],
+  ['a fall before the first page, and a rise after it', home, 'xxpppxxxx', '   A    W'],
+  ['short rises', home, 'pppppxxxpxxxp', '   A'],
+  ['a lasting rise after a higher short one', home, 'tttttxtppppp', '   A      W'],
+  ['a dead shard while ElastiCache cannot be read', home, 'pppppuuuuu', '   A'],
+  ['an outage that eases for a while', home, 'xxxxxpppppxxxxx', '   A'],
+  ['one that eases for long', home, `xxxx${'p'.repeat(12)}xxxx`, `   A${' '.repeat(15)}W`],
+  ['a recurrence that gets as bad as before', home, 'xxxx.ppppxxxx', '   AO   A   W'],
+  ['a rise just before the hourly page', home, `${'p'.repeat(62)}xxxxx`, `   A${' '.repeat(59)}A W`],
+  ['a short outage', away, `${'x'.repeat(11)}.`, ''],
+  ['a long outage', away, `${'x'.repeat(13)}.`, `${' '.repeat(11)}A O`],
+  ['long timeouts', away, 't'.repeat(13), `${' '.repeat(11)}A`],
+  ['a long outage with a restore that fails', away, `${'r'.repeat(13)}x`, `${' '.repeat(13)}A`],
+  ['a long outage that gets worse', away, `${'p'.repeat(12)}${'x'.repeat(12)}`, `${' '.repeat(11)}A${' '.repeat(11)}W`],
+  ['timeouts, and then an unresponsive Region', away, `${'t'.repeat(12)}ssss`, `${' '.repeat(11)}A   W`],
+  ['a full cache that misses two checks', away, `x${'f'.repeat(12)}x`, ''],
+  ['a broken path', away, '?'.repeat(13), ''],
   ['an unresponsive Region', away, 'sssss.', '   A O'],
 ])('%s, seen from %s', (_, localRegion, minutes, pages) => {
   let outage: Outage | undefined;
   const paged = [...minutes].map((letter, minute) => {
     const availability = { ...served, ...checks[letter as keyof typeof checks] };
     const at = now.getTime() + minute * minuteMs;
-    const { to, page } = planOutage(outage, { localRegion, published: home, availability, now: at });
+    const { to, page } = planOutage(outage, {
+      localRegion,
+      published: home,
+      availability,
+      run: letter === 'r' ? aRun : undefined,
+      now: at,
+    });
     outage = page ? recordOutagePage(to, { ...page, now: at }) : to;
     return page ? { over: 'O', began: page.opensNewIncident ? 'W' : 'A' }[page.topic] : ' ';
   });
   expect(paged.join('').trimEnd()).toBe(pages);
+});
+
+test('an outage that was paged without a severity does not count as having risen', () => {
+  const paged = {
+    since: ago(20 * minuteMs),
+    downSince: ago(20 * minuteMs),
+    told: [{ topic: 'began', at: ago(minuteMs) }],
+    revision: 3,
+  };
+  const check = { localRegion: home, published: home, availability: { ...served, ...checks.d } };
+  const { to, page } = planOutage(paged, { ...check, now: now.getTime() });
+  expect([page, planOutage(to, { ...check, now: now.getTime() + 5 * minuteMs }).page]).toEqual([undefined, undefined]);
 });
 
 test.each([
@@ -284,7 +330,7 @@ test('an outage shortly after a cutover has its own start time', () => {
     revision: 3,
   };
   const check = { localRegion: home, published: away, availability: { ...served, ...checks.s }, now: now.getTime() };
-  expect(planOutage(move, check).to).toEqual({ since: ago(0), downSince: ago(0), told: [], revision: 4 });
+  expect(planOutage(move, check).to).toMatchObject({ since: ago(0), downSince: ago(0), told: [] });
 });
 
 test.each([
@@ -380,16 +426,29 @@ test.each([
   expect(planOutage(over, check).to?.downSince).toBe(downSince);
 });
 
+const checkAtHome = { localRegion: home, published: home, now: now.getTime() };
+
 test.each([
   [true, 'its page was due, and is not recorded', 200_000, []],
   [false, 'its page was not due yet', 170_000, []],
   [false, 'its page is recorded', 200_000, [{ topic: 'began', at: ago(10_000) }]],
 ])('an outage may have left an unknown incident: %s, if %s', (expected, _, ms, told) => {
-  expect(mayHaveBeenPaged({ since: ago(ms), downSince: ago(ms), told, revision: 1 }, now.getTime())).toBe(expected);
+  expect(mayHaveBeenPaged({ since: ago(ms), downSince: ago(ms), told, revision: 1 }, checkAtHome)).toBe(expected);
+});
+
+test.each([
+  [true, 'an unreachable Region', severities.regionUnreachable, 3],
+  [true, 'an outage without a severity', undefined, 3],
+  [false, 'a dead cache', severities.allShardsDown, 10],
+  [true, 'a dead cache', severities.allShardsDown, 11],
+])('the recovery Region may have paged: %s, for %s', (expected, _, gravity, minutes) => {
+  const since = ago(minutes * minuteMs);
+  const outage = { since, downSince: since, told: [], ...(gravity && { worst: { gravity, since } }), revision: 1 };
+  expect(mayHaveBeenPaged(outage, { ...checkAtHome, localRegion: away })).toBe(expected);
 });
 
 test('an outage that has ended leaves no unknown incident', () => {
-  expect(mayHaveBeenPaged({ since: ago(900_000), servedSince: ago(0), told: [], revision: 1 }, now.getTime())).toBe(
+  expect(mayHaveBeenPaged({ since: ago(900_000), servedSince: ago(0), told: [], revision: 1 }, checkAtHome)).toBe(
     false,
   );
 });
