@@ -13,7 +13,10 @@ import { readReportedSpares } from '../../../functions/backups/io/spares.ts';
 import { watchCache } from '../../../functions/backups/io/watch.ts';
 import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
-import type { ObservedCacheOutage } from '../../../functions/backups/watch/observed-outage.ts';
+import {
+  isClientRegionUnreachable,
+  type ObservedCacheOutage,
+} from '../../../functions/backups/watch/observed-outage.ts';
 import {
   type Cluster,
   listClusterIdsInRegion,
@@ -100,8 +103,9 @@ export const simulateCache = async (world: CacheWorld) => {
   const stage = stageOf(world);
   const healed: CacheWorld = { ...world, fault: 'none', outOfReach: 'nothing', run: 'none', record: 'right' };
   const before = await play(stage, healed, [0]);
-  // `StandbyAway` is paged after ten minutes, and only while the cache accepts writes.
-  const during = await play(stage, world, world.fault === 'none' ? [1, 6, 11] : [1, 4]);
+  // `StandbyAway` is paged after ten minutes, and only while the cache accepts writes. The recovery Region pages a
+  // dead cache after 11.
+  const during = await play(stage, world, world.fault === 'none' ? [1, 6, 11] : [1, 4, 12]);
   const alarms = await Promise.all(
     during.pages
       .filter(({ kind }) => kind === 'began')
@@ -184,7 +188,7 @@ const touchOf = ({ world: { fault, record }, cache, inUse }: Stage, isReached: b
   const refusal = isReached && (fault === 'OOM' || fault === 'WRONGPASS') ? fault : undefined;
   const wrote = isReached && fault === 'none';
   return {
-    remote: { reach: wrote || refusal ? 'alive' : 'unreachable', wrote, refusal },
+    remote: { reach: wrote || refusal ? 'alive' : 'unreachable', wrote, refusal, timeout: 'none' },
     local: { reach: 'alive', shards: [{ shard: '0', role: 'master', keys: 10 }] },
     names: [{ name: 'catalog.example.internal', outcome: 'found', cname, txt: [] }],
     spares: listSpareClusters(cache),
@@ -322,7 +326,7 @@ const readPageInputs = async (
   return {
     ...{ ...subject, inUse, availability, outage, restoreTarget, now: stage.now },
     ...(await readRunningOrStoppedRestore(ports.restores, { name, regions })),
-    used: inUse.region === localRegion ? read(inUse).view : undefined,
+    used: isClientRegionUnreachable({ localRegion, inUse, availability }) ? undefined : read(inUse).view,
     unused: valueOrUndefined(view),
     // These worlds have no bucket, so the real page could not read the backup either.
     backup: world.lacks === 'a backup' ? answered(undefined) : failed('dark'),
