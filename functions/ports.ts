@@ -313,24 +313,13 @@ export interface Receipt {
   readonly isReported?: boolean;
 }
 
-/** The journal item with this Region's record of incidents. */
-export interface IncidentStore {
+/** The journal item with this Region's record of incidents, and the notes of earlier releases. */
+export interface IncidentStore extends Pick<Journal, 'readNote' | 'replaceNote'> {
   /** `write` returns false, and writes nothing, if one of its entries has changed since this read. */
   readonly read: () => Promise<{
     readonly entries: IncidentEntries;
     readonly write: (changes: EntryChanges, signal: AbortSignal) => Promise<boolean>;
   }>;
-  readonly readNote: (note: NoteKey) => Promise<string | undefined>;
-  /** Returns false, and writes nothing, if the note no longer contains `from`. */
-  readonly replaceNote: (
-    note: NoteKey,
-    change: { readonly from: string | undefined; readonly to: string },
-  ) => Promise<boolean>;
-}
-
-export interface NoteKey {
-  readonly partition: string;
-  readonly key: string;
 }
 
 /** The subscribers who receive the pages. */

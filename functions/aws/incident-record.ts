@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { type EntryChanges, IncidentEntry, incidentRecordKey } from '../contract/incident-record.ts';
-import type { Adapter } from '../middleware/runtime.ts';
+import type { Adapter, Runtime } from '../middleware/runtime.ts';
 import type { IncidentStore } from '../ports.ts';
+import { createJournal } from './journal.ts';
 import { journalTable } from './journal-table.ts';
 
 const Item = z.record(z.string(), z.unknown());
-const Note = z.object({ text: z.string() });
 
 interface Write {
   /** The item as it was read. */
@@ -21,18 +21,19 @@ type Table = ReturnType<typeof journalTable>;
 
 /** The record of incidents. Only writers of the same dedup key conflict, because 39 runs may page at once. */
 export const incidentStore: Adapter<IncidentStore | undefined> = (runtime) =>
-  runtime.settings.journalTable === undefined ? undefined : createStore(journalTable(runtime), updateEntries);
+  runtime.settings.journalTable === undefined ? undefined : createStore(runtime, updateEntries);
 
 /** For a function that has the journal for another purpose, and the record only if its stack has room for the grant. */
 export const optionalIncidentStore: Adapter<IncidentStore | undefined> = (runtime) =>
   runtime.settings.incidentTable === undefined ? undefined : incidentStore(runtime);
 
 /** For a function that may put items but not update them. It conflicts with every other writer. */
-export const putOnlyIncidentStore: Adapter<IncidentStore> = (runtime) =>
-  createStore(journalTable(runtime), replaceItem);
+export const putOnlyIncidentStore: Adapter<IncidentStore> = (runtime) => createStore(runtime, replaceItem);
 
-const createStore = (table: Table, write: (table: Table, write: Write) => Promise<boolean>): IncidentStore => ({
-  read: async () => {
+const createStore = (runtime: Runtime, write: (table: Table, write: Write) => Promise<boolean>): IncidentStore => {
+  const table = journalTable(runtime);
+  const { readNote, replaceNote } = createJournal(runtime, table);
+  const read: IncidentStore['read'] = async () => {
     const from = (await table.read(incidentRecordKey, Item)) ?? {};
     // One unreadable entry must not stop the others from being sent.
     const entries = Object.entries(from).flatMap(([key, value]) => {
@@ -43,11 +44,9 @@ const createStore = (table: Table, write: (table: Table, write: Write) => Promis
       entries: new Map(entries),
       write: (changes, signal) => write(table, { from, changes, revision: randomBytes(9).toString('base64'), signal }),
     };
-  },
-  readNote: async ({ partition, key }) => (await table.read({ datastore: partition, item: `note#${key}` }, Note))?.text,
-  replaceNote: ({ partition, key }, { from, to }) =>
-    table.replace({ datastore: partition, item: `note#${key}` }, { text: to }, { member: 'text', expected: from }),
-});
+  };
+  return { read, readNote, replaceNote };
+};
 
 const updateEntries = (table: Table, { from, changes, revision, signal }: Write): Promise<boolean> => {
   const terms = [...changes].map(([key, entry], index) => ({

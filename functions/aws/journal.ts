@@ -46,7 +46,7 @@ export const failFastJournal: Adapter<Journal> = (runtime) => {
   });
 };
 
-const createJournal = (runtime: Runtime, table: ReturnType<typeof journalTable>): Journal => {
+export const createJournal = (runtime: Runtime, table: ReturnType<typeof journalTable>): Journal => {
   const getIncidentKey = (datastore: string) => ({ datastore, item: 'incident' });
 
   return {

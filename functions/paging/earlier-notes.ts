@@ -7,7 +7,6 @@ import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
 import { SharedIncident } from '../contract/shared-incidents.ts';
 import { Recovery, TrackedIncident } from '../contract/tracked-incidents.ts';
-import type { NoteKey } from '../ports.ts';
 import { parseDedupKey, toDedupKey } from './incidents.ts';
 import { route, toOpenEntry, toResolution } from './route.ts';
 
@@ -16,7 +15,9 @@ import { route, toOpenEntry, toResolution } from './route.ts';
  * keeps the notes up to date so that a downgraded Region still resolves its incidents. Everything here is pure.
  */
 
-export interface EarlierNote extends NoteKey {
+export interface EarlierNote {
+  readonly partition: string;
+  readonly key: string;
   /** Returns the entries for the note's incidents that the record lacks. */
   readonly toEntries: (text: string | undefined, entries: IncidentEntries) => EntryChanges;
   /** Returns what the note should contain. */
@@ -87,7 +88,7 @@ export const listNotesOf = (settings: RegionSettings, entries: readonly Incident
 };
 
 /** This note is only read, because every pass renews its leases. */
-export const leasesNote: NoteKey = { partition: multiCacheKey, key: 'shared incidents' };
+export const leasesNoteKey = 'shared incidents';
 
 export const parseLeasesNote = (text: string | undefined): readonly SharedIncident[] =>
   z.array(SharedIncident).safeParse(parseJson(text)).data ?? [];

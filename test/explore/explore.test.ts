@@ -6,6 +6,7 @@ import { judge, listKinds, runAndJudge } from './explore.ts';
 import type { StoryClass } from './fault-model.ts';
 import { found } from './found.ts';
 import { foundInCaches } from './found-in-caches.ts';
+import { foundInIncidents } from './found-in-incidents.ts';
 import { openStories } from './open.ts';
 import { configIn, play, type World } from './play.ts';
 import { rarePages } from './rare-pages.ts';
@@ -23,6 +24,7 @@ const regressions = [
     ...story,
     world: { shape, profile: 'economy' as const },
   })),
+  ...foundInIncidents.map((story) => ({ ...story, allowed: undefined })),
 ];
 
 const step = (act: string, seconds = 0): Step => ({ act, region: 1, after: 'the beginning', seconds, minutes: 0 });

@@ -59,7 +59,9 @@ export const createIncidentRecord = (store: IncidentStore, { log }: Pick<Ports, 
   };
 
   const syncNotes: IncidentRecord['syncNotes'] = async (notes, signal) => {
-    const read = await Promise.all(notes.map(async (note) => ({ note, text: await store.readNote(note) })));
+    const read = await Promise.all(
+      notes.map(async (note) => ({ note, text: await store.readNote(note.partition, note.key) })),
+    );
     const { before, written, isComplete } = await update(
       (entries) => new Map(read.flatMap(({ note, text }) => [...note.toEntries(text, entries)])),
       signal,
@@ -67,7 +69,7 @@ export const createIncidentRecord = (store: IncidentStore, { log }: Pick<Ports, 
     const entries = withChanges(before, written);
     const writes = read.map(async ({ note, text }) => {
       const to = canonicalJson(note.fromEntries(entries));
-      if (isComplete && to !== (text ?? '[]')) await store.replaceNote(note, { from: text, to });
+      if (isComplete && to !== (text ?? '[]')) await store.replaceNote(note.partition, note.key, { from: text, to });
     });
     await Promise.all(writes).catch((error: unknown) =>
       log.warn('could not update the notes for a downgrade', { reason: describeError(error) }),

@@ -1,7 +1,7 @@
 import type { Message } from '../../contract/message.ts';
-import type { Page } from '../../contract/page.ts';
+import { multiCacheKey, type Page } from '../../contract/page.ts';
 import type { IncidentStore, Pager, Receipt, RecoveryObserver } from '../../ports.ts';
-import { getGroupedNote, getTrackedNote, leasesNote, listGroups, parseLeasesNote } from '../earlier-notes.ts';
+import { getGroupedNote, getTrackedNote, leasesNoteKey, listGroups, parseLeasesNote } from '../earlier-notes.ts';
 import { getPageIncidents } from '../incidents.ts';
 import { listPageChanges, withResolver } from '../page-changes.ts';
 import { applyRecoveries, listAwaitedRecoveries, resolveUnlistedIncidents } from '../recoveries.ts';
@@ -57,7 +57,9 @@ export const createPager = ({ store, render, ...parts }: PagerParts): Pager => {
     },
     listLeases: async () => {
       if (!store) return [];
-      const [{ entries }, note] = await withinLimit(() => Promise.all([store.read(), store.readNote(leasesNote)]));
+      const [{ entries }, note] = await withinLimit(() =>
+        Promise.all([store.read(), store.readNote(multiCacheKey, leasesNoteKey)]),
+      );
       const leases = [...[...entries.values()].flatMap(({ lease }) => lease ?? []), ...parseLeasesNote(note)];
       return leases.filter(({ expiresAt }) => Date.parse(expiresAt) > clock.now().getTime());
     },

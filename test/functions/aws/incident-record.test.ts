@@ -10,7 +10,7 @@ const entry = toOpenEntry('2026-11-23T12:00:00.000Z');
 const [alarm, held] = ['failover/sessions/us-west-2/ALARM', 'failover/carts/us-west-2/HELD'];
 
 const setUp = async () => {
-  const { dynamodb, kept } = await aJournal();
+  const { dynamodb } = await aJournal();
   const { world } = frontWorld([dynamodb]);
   const stores = { update: incidentStore(world) as IncidentStore, put: putOnlyIncidentStore(world) };
   /** Reads now, and writes when the result is called. */
@@ -19,7 +19,7 @@ const setUp = async () => {
     return (key: string, to: IncidentEntry | undefined) => write(new Map([[key, to]]), new AbortController().signal);
   };
   const listKeys = async () => [...(await stores.update.read()).entries.keys()].toSorted();
-  return { world, dynamodb, journal: kept, stores, begin, listKeys };
+  return { world, dynamodb, begin, listKeys };
 };
 
 describe.each(['update', 'put'] as const)('a writer that may %s', (kind) => {
@@ -56,15 +56,6 @@ test.each([
   await (await begin('update'))(held, entry);
   await write(alarm, entry);
   expect(await listKeys()).toEqual(keys);
-});
-
-test("a note is the journal's, and is replaced only if it is unchanged", async () => {
-  const { journal, stores } = await setUp();
-  const note = { partition: 'sessions', key: 'tracked incidents' };
-  await journal.keep('sessions', note.key, 'a');
-  expect(await stores.put.replaceNote(note, { from: undefined, to: 'b' })).toBe(false);
-  expect(await stores.put.replaceNote(note, { from: await stores.put.readNote(note), to: 'c' })).toBe(true);
-  expect(await journal.readNote('sessions', note.key)).toBe('c');
 });
 
 test('a function whose stack has no room for the grant has no record', async () => {

@@ -109,8 +109,8 @@ export const aPagingRegion = (overrides: Partial<Config> = {}) => {
           });
         return { entries, write };
       }),
-    readNote: ({ partition, key }) => call('note', () => region.notes.get(`${partition} ${key}`)),
-    replaceNote: ({ partition, key }, { from, to }) =>
+    readNote: (partition, key) => call('note', () => region.notes.get(`${partition} ${key}`)),
+    replaceNote: (partition, key, { from, to }) =>
       call(
         'note',
         () => region.notes.get(`${partition} ${key}`) === from && !!region.notes.set(`${partition} ${key}`, to),

@@ -1,0 +1,63 @@
+import type { World } from './play.ts';
+import type { Chapter, Sequence, Step } from './sequence.ts';
+
+const at = (minute: number, act: string, minutes = 0, region = 0): Step => ({
+  ...{ act, region, minutes },
+  ...{ after: 'the beginning', seconds: minute * 60 },
+});
+const chapter = (lastsMinutes: number, ...steps: Step[]): Chapter => ({ steps, lastsMinutes });
+const story = (...chapters: Chapter[]): Sequence => ({
+  ...{ automation: 'approve', before: chapters.slice(0, -1) },
+  ...(chapters.at(-1) as Chapter),
+});
+
+const cache = { shape: 'cache', profile: 'economy' } as const;
+const secondOutage = chapter(10, at(0, 'cache-hangs', 9));
+
+/** Fixed bugs in which an outage opened no incident or too many, each with a short story. None may produce a finding. */
+export const foundInIncidents: readonly {
+  readonly fault: string;
+  readonly world: World;
+  readonly sequence: Sequence;
+}[] = [
+  {
+    fault: 'A resolution that the pager topic rejects is not sent again, so the next outage joins the old incident.',
+    world: cache,
+    sequence: story(chapter(6, at(0, 'cache-hangs', 6), at(5, 'pager-rejects-resolutions', 5)), secondOutage),
+  },
+  {
+    fault: 'An approval request that the pager topic rejects is not sent again.',
+    world: { shape: 'default', profile: 'economy' },
+    sequence: story(chapter(13, at(0, 'cache-hangs', 12), at(0, 'pager-rejects', 5, 1))),
+  },
+  {
+    fault: 'A backed-up cache loses all its shards while the incident about one shard is open, and no other opens.',
+    world: { shape: 'sharded-spares', profile: 'economy' },
+    sequence: story(chapter(9, at(0, 'shard-down'), at(6, 'cache-down'))),
+  },
+  {
+    fault: 'A cluster is deleted while the incident about a connect timeout is open, and no other opens.',
+    world: { shape: 'spares', profile: 'economy' },
+    sequence: story(chapter(16, at(0, 'lockout'), at(6, 'cluster-deleted'))),
+  },
+  {
+    fault: 'A key loss is not stored before it is paged, so it is forgotten if its page fails and the cache refills.',
+    world: cache,
+    sequence: story(chapter(8, at(0, 'sns-fails', 5), at(0.5, 'flush'), at(3, 'store-keys'))),
+  },
+  {
+    fault: 'The recovery Region leaves the page about a dead cache to the home Region, whose pager topic rejects it.',
+    world: cache,
+    sequence: story(chapter(19, at(0, 'pager-rejects'), at(0, 'cache-down'))),
+  },
+  {
+    fault: 'A cold start forgets an ALARM that was paged without the journal, so the next outage joins its incident.',
+    world: cache,
+    sequence: story(chapter(2, at(0, 'cache-hangs', 6), at(0, 'dynamodb-fails', 6), at(6, 'redeploy')), secondOutage),
+  },
+  {
+    fault: 'One empty restart opens an incident at every check while the journal rejects writes.',
+    world: cache,
+    sequence: story(chapter(8, at(0, 'dynamodb-throttles-writes', 5), at(0.5, 'cache-restarts-empty'))),
+  },
+];
