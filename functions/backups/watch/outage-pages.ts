@@ -5,6 +5,7 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { getDnsAction } from '../../publication/dns-advice.ts';
 import { mayBeLockout } from '../../shared/cache-timeout.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { formatDuration } from '../../shared/time.ts';
 import { getFirstCluster } from '../../state/published-cluster.ts';
 import { getClusterCondition } from '../advice/condition.ts';
@@ -36,6 +37,8 @@ export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
   const { detail, timeout } = availability;
   const isUnseen = isClientRegionUnreachable(outageState);
   const isSecondPage = published !== localRegion && !isUnseen;
+  // A cluster that is being deleted may be up, while a security group blocks the health checks.
+  const mayBeServing = isUnseen || valueOrUndefined(outageState.used)?.status === 'deleting';
   const escalation = describeEscalation(outageState.escalation);
   const step = getCacheOutageStep(outageState);
   const expectedLoss = describeExpectedLoss(outageState);
@@ -54,8 +57,7 @@ export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
     outage,
     headline: escalation ?? (isSecondPage ? `still failing in ${published}` : undefined),
     runbookSections: ['Restore a cache'],
-    // The caches in an unreachable Region may still be serving clients.
-    clients: isUnseen ? { state: 'unknown', isLikelyDown: true, detail } : { state: 'unserved', detail, timeout },
+    clients: mayBeServing ? { state: 'unknown', isLikelyDown: true, detail } : { state: 'unserved', detail, timeout },
     refusal: availability.refusal,
     ...guidance,
     facts: [
