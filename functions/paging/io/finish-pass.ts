@@ -6,15 +6,15 @@ import { toDedupKey } from '../incidents.ts';
 import { logFailure } from './deliver.ts';
 
 /*
- * `Reconcile` and `WatchCaches` page from memory while the journal is failing, and a cold start loses that memory. Each
- * therefore notes the passes after which the record of incidents was complete. A gap in these notes means that an
- * incident may be open without an entry.
+ * While the journal fails, an incident may be opened without an entry: by a run, or from a monitor's memory, which a cold
+ * start loses. `Reconcile` and `WatchCaches` assume that after they have seen the record fail. A new execution
+ * environment has not seen that, so each also notes its successful passes, and looks for a gap in them.
  */
 
 interface Monitor extends Pick<Settings, 'config' | 'region'> {
   readonly name: 'Reconcile' | 'WatchCaches';
   readonly caches: readonly string[];
-  /** The alert that it opens without the journal. */
+  /** The alert that may be opened without the journal. */
   readonly alert: AlertKind;
 }
 
@@ -33,18 +33,23 @@ export const createPassFinisher = (
   const getAgeMs = (at: string): number => getTimestampAgeMs(at, clock.now().getTime());
   const isDue = (at: string | undefined): boolean => at === undefined || getAgeMs(at) >= noteIntervalMs;
   let [ranAt, notedAt]: (string | undefined)[] = [];
-  let hasMissedPasses = false;
+  let [hasMissedPasses, mayLackEntries] = [false, false];
 
   const finishPass = async (report: PassReport): Promise<void> => {
     hasMissedPasses ||= isDue(ranAt);
     ranAt = clock.now().toISOString();
-    if (!(await pager.retry(report))) return;
+    if (!(await pager.retry(report))) {
+      mayLackEntries = true;
+      return;
+    }
     if (hasMissedPasses) {
       notedAt = await journal.readNote(multiCacheKey, noteKey);
-      const mayBeOpen = caches.map((datastore) => toDedupKey({ datastore, region }, alert));
-      if (notedAt && getAgeMs(notedAt) >= minGapMs && !(await pager.retry({ ...report, mayBeOpen }))) return;
+      mayLackEntries ||= notedAt !== undefined && getAgeMs(notedAt) >= minGapMs;
       hasMissedPasses = false;
     }
+    const mayBeOpen = caches.map((datastore) => toDedupKey({ datastore, region }, alert));
+    if (mayLackEntries && !(await pager.retry({ ...report, mayBeOpen }))) return;
+    mayLackEntries = false;
     if (!isDue(notedAt)) return;
     await journal.note(multiCacheKey, noteKey, ranAt);
     notedAt = ranAt;

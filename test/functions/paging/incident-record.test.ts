@@ -8,7 +8,7 @@ import { dayMs, minuteMs } from '../../../functions/shared/time.ts';
 import { stage } from '../../support/ports.ts';
 import { east, now, west } from '../../support/sessions.ts';
 import { question } from './a-page-of-each-kind.ts';
-import { aPage, aPagingRegion, type Call, type Fate, keyOf } from './a-paging-region.ts';
+import { aPage, aPagingRegion, type Call, type Fate, keyOf, type PagingRegion } from './a-paging-region.ts';
 
 const at = (minutes: number) => new Date(now + minutes * minuteMs).toISOString();
 const [alarm, ok] = [aPage({ opensKey: 'ALARM' }), aPage({ resolvesKeys: ['ALARM'] })];
@@ -261,25 +261,40 @@ describe('while the journal fails', () => {
     expect(calls).toEqual([]);
   });
 
+  const startMonitor = (region: PagingRegion, { journal, log } = stage().ports) => {
+    const pager = region.start({ isScheduled: true });
+    const finishPass = createPassFinisher(
+      { clock: region.clock, journal, log, pager },
+      { ...region.settings, name: 'WatchCaches', caches: ['sessions'], alert: 'ALARM' },
+    );
+    const checks = new Map([['sessions', { isAvailable: true, outage: undefined }]]);
+    return () => finishPass({ startedAt: region.clock.now().getTime(), checks });
+  };
+
   test.each([
     [4, ['ALARM']],
     [5, []],
   ])('after a cold start and %d minutes without a recorded pass, %j stays open', async (minutes, open) => {
     const { region, monitor, send } = setUp();
-    const { journal, log } = stage().ports;
-    const finishPass = (pager: Pager) =>
-      createPassFinisher(
-        { clock: region.clock, journal, log, pager },
-        { ...region.settings, name: 'WatchCaches', caches: ['sessions'], alert: 'ALARM' },
-      )({
-        startedAt: region.clock.now().getTime(),
-        checks: new Map([['sessions', { isAvailable: true, outage: undefined }]]),
-      });
-    await finishPass(monitor);
+    const { ports } = stage();
+    await startMonitor(region, ports)();
     await send(monitor, alarm, 'read');
     await region.advance(minutes * minuteMs);
-    await finishPass(region.start({ isScheduled: true }));
+    await startMonitor(region, ports)();
     expect(region.listOpen()).toEqual(open);
+  });
+
+  test("a run's page is resolved by a monitor that has seen the failure, and only once", async () => {
+    const { region, step, fail } = setUp();
+    const pass = startMonitor(region);
+    fail(['read']);
+    await Promise.all([step.page(alarm), pass()]);
+    fail([]);
+    for (let minute = 0; minute < 10; minute++) {
+      await region.advance(minuteMs);
+      await pass();
+    }
+    expect(region.offered).toEqual(['trigger ALARM', 'resolve ALARM', 'resolve ALARM']);
   });
 });
 
