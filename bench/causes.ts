@@ -72,6 +72,7 @@ export const printIncidentsPerCause = async (): Promise<void> => {
       'left open': formatCounts(now.map(listOpen)),
       [`first after, ${newestRelease}`]: formatDelay(before),
       'first after': formatDelay(now),
+      'later by': formatAddedDelay(before, now),
     });
   }
   printTable('Incidents per cause', rows, [
@@ -108,6 +109,14 @@ const listOpen = (incidents: readonly Incident[]): readonly Incident[] =>
 
 const formatCounts = (runs: readonly (readonly Incident[])[]): string =>
   [...new Set(runs.map(({ length }) => length))].toSorted().join(' or ');
+
+/** The largest delay of a run's first incident, compared with the release's for the same seed. */
+const formatAddedDelay = (before: readonly (readonly Incident[])[], now: readonly (readonly Incident[])[]): string => {
+  const delaysMs = now
+    .map(([first], index) => Number(first?.at) - Number(before[index]?.[0]?.at))
+    .filter(Number.isFinite);
+  return delaysMs.length > 0 ? `${(Math.max(...delaysMs) / 1000).toFixed(1)} s` : '';
+};
 
 const formatDelay = (runs: readonly (readonly Incident[])[]): string => {
   const delaysMs = runs.flatMap(([first]) => first?.at ?? []);

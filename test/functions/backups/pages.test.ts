@@ -338,6 +338,10 @@ test.each<[string, Page, cache?: typeof catalog]>([
     'ALARM.*no shard accepts writes|||got worse: no shard',
     buildCacheDownPage({ ...seen, localRegion: home, escalation: severities.allShardsDown }),
   ],
+  [
+    'ALARM|probably cannot write||',
+    buildCacheDownPage({ ...seen, localRegion: home, used: answered({ status: 'deleting' }) }),
+  ],
   ['ALARM||Free memory.*A restore will not help|', buildCacheDownPage(answering({ refusal: 'OOM' }))],
   [
     'DIFFERENCE||Delete it|',
