@@ -43,6 +43,7 @@ const promotionsHang = 'promotions-hang';
 export const actsByCode = {
   dark,
   cacheLost: [...dark, 'cache-down', 'cache-hangs', 'cache-stalls', 'cluster-deleted'],
+  clusterDeleted: ['cluster-deleted'],
   keysLost: [...nodesLost, flush],
   flush: [flush],
   nodeFailover: ['node-failover'],

@@ -198,6 +198,14 @@ const examples: Readonly<Record<string, Example>> = {
     told: { serverless: deriveAbilities({ serverlessExport: 'unexpected' }) },
     nearMisses: [{ serverless: undefined }, { serverless: deriveAbilities({ serverlessFromS3: 'refused' }) }],
   },
+  'a deleted serverless cache whose export has unknown files': {
+    kind: 'cache, served: not after ALARM',
+    told: {
+      serverless: deriveAbilities({ serverlessExport: 'unexpected' }),
+      events: [event(5, 'cluster-deleted', east)],
+    },
+    nearMisses: [{ serverless: deriveAbilities({ serverlessFromS3: 'refused' }) }, { events: [lossAt10] }],
+  },
   'a serverless cache that AWS does not load': {
     kind: 'cache, advice works: gdf restore does not end the outage',
     told: { serverless: deriveAbilities({ serverlessFromS3: 'refused' }) },

@@ -205,6 +205,14 @@ export const limits: readonly Limit[] = [
     applies: ({ serverless }) => serverless?.canExport === false,
   },
   {
+    name: 'a deleted serverless cache whose export has unknown files',
+    place: 'docs/safety.md#the-ten-limits-that-matter-most',
+    words: 'If AWS exports it in an unrecognised layout, it has no backups',
+    kinds: /^cache, served: not after /,
+    applies: ({ serverless, events }) =>
+      serverless?.canExport === false && events.some((event) => isA(event, 'clusterDeleted')),
+  },
+  {
     name: 'a serverless cache that AWS does not load',
     place: 'docs/safety.md#the-ten-limits-that-matter-most',
     words: 'If AWS does not load its backup, a restore either fails',
