@@ -3,6 +3,8 @@ import type { Outage } from '../../../functions/contract/journal.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import type { Recoveries, Recovery } from '../../../functions/contract/tracked-incidents.ts';
 import { createPassFinisher } from '../../../functions/paging/io/finish-pass.ts';
+import { pageOnce } from '../../../functions/paging/io/notify.ts';
+import { notifyProblems } from '../../../functions/paging/io/notify-problems.ts';
 import type { CacheCheck, Pager } from '../../../functions/ports.ts';
 import { dayMs, minuteMs } from '../../../functions/shared/time.ts';
 import { stage } from '../../support/ports.ts';
@@ -79,6 +81,25 @@ describe('a rejected message', () => {
     expect(region.incidents.map(({ isOpen }) => isOpen)).toEqual([false, true]);
   });
 
+  test('keeps the trigger after it pending too, because that may have joined the old incident', async () => {
+    const { region, monitor, send, passes } = setUp();
+    await send(monitor, alarm);
+    await send(monitor, ok, 'resolve');
+    await send(monitor, alarm, 'resolve');
+    await passes(1);
+    expect(region.incidents.map(({ isOpen }) => isOpen)).toEqual([false, true]);
+  });
+
+  test('is left to its sender for 30 s, and stays pending since its first page', async () => {
+    const { region, monitor, step, send } = setUp();
+    await send(step, alarm, 'trigger');
+    await region.advance(minuteMs);
+    await send(step, alarm, 'trigger');
+    await region.advance(29_000);
+    await monitor.retry();
+    expect([region.offered.length, region.entries.get(keyOf('ALARM'))?.pendingSince]).toEqual([2, at(0)]);
+  });
+
   test('is reported as NOT PAGED once, and then hourly', async () => {
     const { region, step, fail, send, passes } = setUp();
     const countNotices = () => region.emails.filter(({ subject }) => subject.startsWith('NOT PAGED')).length;
@@ -116,11 +137,14 @@ describe('a rejected message', () => {
   });
 
   test('does not wait behind the others if more are pending than one write holds', async () => {
-    const { region, monitor, send, passes } = setUp();
+    const { region, monitor, fail, send, passes } = setUp();
     for (let cache = 0; cache < 120; cache++) await send(monitor, { ...ok, datastore: `cache-${cache}` }, 'resolve');
     await send(monitor, alarm, 'trigger');
-    const offered = await passes(1);
-    expect([offered[0], offered.length]).toEqual(['trigger ALARM', 121]);
+    fail(['trigger', 'resolve']);
+    const rejected = await passes(1);
+    expect([rejected[0], rejected.length]).toEqual(['trigger ALARM', 50]);
+    fail([]);
+    expect(await passes(1)).toHaveLength(121);
     await passes(2);
     expect([...region.entries.keys()]).toEqual([keyOf('ALARM')]);
   });
@@ -137,6 +161,14 @@ describe('a page that no topic accepts', () => {
     expect(await it.send(it[sender], page, 'trigger', 'email')).toBe('failed');
     await it.passes(5);
     expect(it.region.listOpen()).toEqual(open);
+  });
+
+  test('does not resolve the incident that it is a reminder of', async () => {
+    const { region, monitor, send, passes } = setUp();
+    await send(monitor, alarm);
+    await passes(5);
+    await send(monitor, alarm, 'trigger', 'email');
+    expect([await passes(1), region.listOpen()]).toEqual([['trigger ALARM'], ['ALARM']]);
   });
 
   test('is resolved if it was withdrawn but has arrived', async () => {
@@ -191,6 +223,14 @@ describe('without faults', () => {
     await passes(5);
     await monitor.page({ ...alarm, problemSince });
     expect(region.incidents).toHaveLength(count);
+  });
+
+  test('a lease outlasts its incident, because the other caches may recover a pass later', async () => {
+    const { monitor } = setUp();
+    const lease = { cause: 'timeout', cache: 'sessions', region: west, since: at(0), expiresAt: at(2) };
+    await monitor.renewLease(keyOf('ALARM'), lease);
+    await monitor.page(ok);
+    expect(await monitor.listLeases()).toEqual([lease]);
   });
 
   test('the entry of an incident that only an operator resolves is deleted', async () => {
@@ -339,6 +379,40 @@ describe('an incident that no page will resolve', () => {
     const checks = new Map([['sessions', { isAvailable: true, outage: undefined }]]);
     await monitor.retry({ startedAt: region.clock.now().getTime(), checks, mayBeOpen: [keyOf('HELP')] });
     expect(region.offered).toEqual(offered);
+  });
+});
+
+describe('an incident whose sender stopped before it recorded the page', () => {
+  test.each([
+    [undefined, 2],
+    [at(0), 1],
+  ])('and a problem that was last paged at %s make %d incidents', async (pagedAt, count) => {
+    const { region, monitor } = setUp();
+    const page = aPage({ opensKey: 'DIFFERENCE/NotDemoted' });
+    await monitor.page(page);
+    await region.advance(70 * minuteMs);
+    await notifyProblems(
+      { clock: region.clock, pager: monitor },
+      {
+        problems: [{ reason: 'NotDemoted', detail: 'd', afterMs: 0 }],
+        activeAlerts: [{ reason: 'NotDemoted', lastSeenAt: at(69), pagedAt }],
+        saveAlerts: async () => {},
+        buildPage: () => page,
+        buildResolutionPage: undefined,
+      },
+    );
+    expect([region.emails.length, region.incidents.length]).toEqual([2, count]);
+  });
+
+  test('does not hide the next outage', async () => {
+    const { region, monitor } = setUp();
+    const { journal, log } = stage().ports;
+    await monitor.page(alarm);
+    await region.advance(10 * minuteMs);
+    await journal.updateOutage('sessions', { from: undefined, to: outageWith([], at(5)) });
+    const update = { datastore: 'sessions', topic: 'began', page: () => alarm } as const;
+    await pageOnce({ clock: region.clock, journal, log, pager: monitor }, update);
+    expect(region.incidents.map(({ isOpen }) => isOpen)).toEqual([false, true]);
   });
 });
 
