@@ -374,4 +374,18 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       },
     },
   },
+  {
+    fault: 'gdf status omits the writes to an old cluster while a service restarts for another of its caches.',
+    shape: 'application',
+    sequence: {
+      ...story(
+        chapter(
+          28,
+          step('restore-fresh', other, { of: 'catalog' }),
+          step('stop-move/kill/restoring/retry-later', other, { of: 'sessions' }),
+        ),
+      ),
+      ...{ deployment: 'staging', fewerWakes: 'grouped', ecsServices: true },
+    },
+  },
 ];

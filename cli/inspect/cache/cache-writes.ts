@@ -75,7 +75,9 @@ const readUsage = async (session: Session, cacheState: CacheState, { region, id 
   };
   const read = async (): Promise<OldCluster> => {
     const member = await getAdapter(session, singleAttemptTopology, region).readMember(region, id);
-    return readOldCluster(ports, { ...cacheState, services: cacheState.serviceListings ?? [] }, { region, id, member });
+    const alerts = valueOrUndefined(cacheState.regions.find((each) => each.region === region)?.notes)?.alerts;
+    const services = cacheState.serviceListings ?? [];
+    return readOldCluster(ports, { ...cacheState, services, alerts }, { region, id, member });
   };
   const result = await session.withTimeout(region, attempt(read), () => false);
   return valueOrUndefined(result) ?? { region, id, host: undefined, usage: undefined };

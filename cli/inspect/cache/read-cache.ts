@@ -30,7 +30,7 @@ import {
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { type Deployment, deploymentNames } from '../../../functions/contract/deployment.ts';
-import type { Outage } from '../../../functions/contract/journal.ts';
+import type { ActiveAlert, Outage } from '../../../functions/contract/journal.ts';
 import { getKindTraits } from '../../../functions/contract/kinds.ts';
 import type { KeyLoss, RestoredCluster } from '../../../functions/contract/lineage.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
@@ -77,6 +77,7 @@ interface JournalRecords {
   readonly spares?: readonly Cluster[];
   /** The differences that `WatchCaches` has detected. */
   readonly differences?: readonly string[];
+  readonly alerts?: readonly ActiveAlert[] | undefined;
   /** The last parameter value that `WatchCaches` confirmed. */
   readonly confirmed?: PublishedEndpoint | undefined;
 }
@@ -377,6 +378,7 @@ const readJournalRecords = async (
         lastKeyCounts,
         unpublished,
         differences,
+        alerts: reconcileState?.standing,
         spares,
         confirmed: confirmedEndpoint,
       };

@@ -1,6 +1,6 @@
 import type { WatchPorts } from '../../backup-ports.ts';
 import { listEcsServices, listRegionsWithServices } from '../../contract/ecs-services.ts';
-import type { ReconcileMemory } from '../../contract/journal.ts';
+import type { ActiveAlert, ReconcileMemory } from '../../contract/journal.ts';
 import { names } from '../../contract/names.ts';
 import { getLastPagedAt } from '../../problems/active-alerts.ts';
 import { getAlertName, type Problem } from '../../problems/problem.ts';
@@ -18,13 +18,19 @@ import type { ClusterReading } from '../watch/observation.ts';
 import { type CompletedCachePass, hasUnconfirmedParameter } from '../watch/plan-problems.ts';
 import { toClusterRecordKey } from './records.ts';
 
+interface CacheContext extends Omit<LocalCache, 'localRegion'> {
+  readonly services: readonly RegionServices[];
+  /** The active alerts in the cluster's Region. */
+  readonly alerts: readonly ActiveAlert[] | undefined;
+}
+
 /**
  * Reads whether an old cluster still receives writes. It asks CloudWatch, because commands to the cluster would make it
  * look busy to `gdf cleanup`. Rejects if CloudWatch does.
  */
 export const readOldCluster = async (
   { clock, parameters, writeHistory }: Pick<WatchPorts, 'clock' | 'parameters' | 'writeHistory'>,
-  { name, cache, services }: Omit<LocalCache, 'localRegion'> & { readonly services: readonly RegionServices[] },
+  { name, cache, services, alerts = [] }: CacheContext,
   { region, id, member: reading }: ClusterReading,
 ): Promise<OldCluster> => {
   const member = valueOrUndefined(reading);
@@ -33,7 +39,9 @@ export const readOldCluster = async (
   if (!member || !changedAt) return cluster;
   const to = clock.now();
   const history = await writeHistory({ id, nodes: member.nodes, from: new Date(to.getTime() - historyMs), to });
-  const deadlines = getDeadlines({ cache, region, changedAt: changedAt.getTime(), services });
+  const alert = alerts.find(({ reason }) => reason === getAlertName({ reason: 'OldClusterInUse', of: id }));
+  const overdueAt = alert?.firstSeenAt === undefined ? undefined : Date.parse(alert.firstSeenAt);
+  const deadlines = getDeadlines({ cache, region, changedAt: changedAt.getTime(), services, overdueAt });
   return { ...cluster, usage: evaluateOldCluster(history, { ...deadlines, now: to.getTime() }) };
 };
 
@@ -48,7 +56,10 @@ export const listOldClusterProblems = async (
   const canAdvise = parameter && availability?.state === 'served' && !hasUnconfirmedParameter(pass, state);
   const check = async (cluster: ClusterReading): Promise<Problem | undefined> => {
     const wasPaged = getLastPagedAt(state, getAlertName({ reason: 'OldClusterInUse', of: cluster.id })) !== undefined;
-    const old = canAdvise && cluster.member.outcome === 'answered' && (await readWithTimeout(ports, pass, cluster));
+    const old =
+      canAdvise &&
+      cluster.member.outcome === 'answered' &&
+      (await readWithTimeout(ports, { ...pass, alerts: state.standing }, cluster));
     if (old) return findOldClusterProblem(old, { ...pass, parameter, wasPaged });
     return wasPaged ? keepOldClusterProblem(cluster.id) : undefined;
   };
@@ -64,7 +75,7 @@ const maxReadMs = 5000;
 
 const readWithTimeout = (
   ports: WatchPorts,
-  cacheEntry: LocalCache,
+  cacheEntry: LocalCache & Pick<CacheContext, 'alerts'>,
   cluster: ClusterReading,
 ): Promise<OldCluster | undefined> =>
   Promise.race([

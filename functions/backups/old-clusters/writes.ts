@@ -53,10 +53,20 @@ interface Cutover {
   /** When the parameter in that Region last changed. After a Regional outage, this is when the Region returned. */
   readonly changedAt: number;
   readonly services: readonly RegionServices[];
+  /** When `WatchCaches` found that the writes had outlasted the grace period, if it has. */
+  readonly overdueAt?: number | undefined;
 }
 
+/** A service also restarts when another of its caches moves, and that does not explain writes that were already overdue. */
+export const getDeadlines = (cutover: Cutover): Deadlines => {
+  const { changedAt, overdueAt = changedAt } = cutover;
+  const { reportFrom, pageFrom } = getRolloutDeadlines(cutover);
+  const latest = overdueAt > changedAt ? overdueAt : Number.POSITIVE_INFINITY;
+  return { reportFrom: Math.min(reportFrom, latest), pageFrom: Math.min(pageFrom, latest) };
+};
+
 /** The old tasks of a listed service write until its rollout ends, and `RestartStuck` reports one that does not end. */
-export const getDeadlines = ({ cache, region, changedAt, services }: Cutover): Deadlines => {
+const getRolloutDeadlines = ({ cache, region, changedAt, services }: Cutover): Deadlines => {
   const restarts = services.flatMap(({ services: listed, note }) =>
     listed.flatMap((service) => valueOrUndefined(note)?.services[formatServiceName(service)]?.restart ?? []),
   );

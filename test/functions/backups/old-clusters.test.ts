@@ -77,6 +77,16 @@ test.each([
 });
 
 test.each([
+  ['since this cutover', 16, [16, 16]],
+  ['since an earlier one', -5, [102, 102]],
+])('if the writes have been overdue %s, a later restart sets these deadlines', (_, minute, expected) => {
+  const listed = [{ cluster: 'production', service: 'web' }];
+  const services = [{ region: away, services: listed, note: restart('rolling', 25) }] as never;
+  const deadlines = getDeadlines({ cache: peered, region: home, changedAt: 0, services, overdueAt: minute * minuteMs });
+  expect([deadlines.reportFrom / minuteMs, deadlines.pageFrom / minuteMs]).toEqual(expected);
+});
+
+test.each([
   ['a spare that had clients', spare, true, false, true],
   ["someone else's cluster with the spare ID", spare, false, false, false],
   ['a recreated original', atHome, false, false, true],
