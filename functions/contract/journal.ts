@@ -138,6 +138,8 @@ export const Outage = z.object({
   servedSince: Instant.optional(),
   /** The value of `servedSince` before the current recurrence. It is restored if the recurrence ends without a page. */
   servedBefore: Instant.optional(),
+  /** The recovery was due to be paged, but SNS rejected the page. */
+  hasEndPageFailed: z.boolean().optional(),
   /** The notifications that were sent, oldest first. `isQuiet`: the page did not open an incident. */
   told: z.array(
     z.object({

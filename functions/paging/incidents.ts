@@ -38,8 +38,8 @@ export const toDedupKey = (
 ): string => `failover/${datastore}/${region}/${alert}`;
 
 export const parseDedupKey = (key: string): Readonly<Record<'datastore' | 'alert', string>> => {
-  const [, datastore = '', , ...alert] = key.split('/');
-  return { datastore, alert: alert.join('/') };
+  const [, datastore, , ...alert] = key.split('/');
+  return { datastore: String(datastore), alert: alert.join('/') };
 };
 
 /** The key is unique per run, so that an incident left open by mistake cannot suppress the next run's page. */

@@ -102,7 +102,8 @@ export const isEndPending = (outage: Outage, now: number): boolean =>
 
 const beginOutage = (previous: Outage | undefined, { since, now }: { since: number; now: number }): Outage => {
   const availableMs = previous?.servedSince === undefined ? 0 : now - Date.parse(previous.servedSince);
-  if (previous && availableMs <= recurrenceWindowMs)
+  // Without its end page, an outage would count the recurrence as already paged.
+  if (previous && availableMs <= recurrenceWindowMs && !previous.hasEndPageFailed)
     return updateOutage(previous, {
       downSince: toIsoString(since),
       servedBefore: previous.servedSince,
@@ -121,16 +122,23 @@ const beginOutage = (previous: Outage | undefined, { since, now }: { since: numb
 };
 
 const updateOutage = (outage: Outage, changes: Partial<Outage>): Outage => {
-  const { downSince, servedSince, servedBefore, replaced, ...rest } = { ...outage, ...changes };
+  const { downSince, servedSince, servedBefore, replaced, hasEndPageFailed, ...rest } = { ...outage, ...changes };
   return {
     ...rest,
     ...(downSince !== undefined && { downSince }),
     ...(servedSince !== undefined && { servedSince }),
     ...(servedBefore !== undefined && { servedBefore }),
     ...(replaced !== undefined && { replaced }),
+    ...(hasEndPageFailed && { hasEndPageFailed }),
     revision: outage.revision + 1,
   };
 };
+
+/** Returns the outage record after a page has failed. If it was the end page, the next failure is a new outage. */
+export const recordFailedPage = (outage: Outage, topic: Topic): Outage =>
+  isEndTopic(topic) && outage.servedSince && !wasEndPaged(outage) && !outage.hasEndPageFailed
+    ? updateOutage(outage, { hasEndPageFailed: true })
+    : outage;
 
 /** Whether the checks started failing after the outage ended, which indicates a new outage or a recurrence. */
 export const beganAfterRecovery = (outage: Outage | undefined, since: number | undefined): boolean =>
@@ -171,6 +179,7 @@ export const recordOutagePage = (
     told: pagesSent,
     ...(isResolution && hasRejoined && { replaced: undefined }),
     ...(isResolution && { downSince: undefined, servedSince: outage.servedSince ?? toIsoString(now) }),
+    ...(isEndTopic(topic) && { hasEndPageFailed: undefined }),
     servedBefore: undefined,
     ...(replaced !== undefined && { replaced }),
     ...(incidents && { incidents }),

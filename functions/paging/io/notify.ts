@@ -19,6 +19,7 @@ import {
   isEndTopic,
   isFailureTopic,
   listPagesSinceEnd,
+  recordFailedPage,
   recordOutagePage,
 } from '../outage-log.ts';
 import type { Page } from '../pages/page.ts';
@@ -80,7 +81,11 @@ export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<
     ...alerts,
     problemSince: alerts.opensKey && !isListed && !isEndTopic(topic) ? previous?.downSince : undefined,
   };
-  const delivery = await send(ports, finalPage, update);
+  const delivery = await send(ports, finalPage, update).catch(async (error: unknown) => {
+    const to = previous && recordFailedPage(previous, topic);
+    if (to !== previous) await attempt(() => ports.journal.updateOutage(datastore, { from: previous, to }));
+    throw error;
+  });
   if (isRecorded)
     await recordPage(ports, { ...update, ...delivery }, previous).catch((error: unknown) => {
       ports.log.warn('could not record the page', { datastore, reason: String(error) });

@@ -7,6 +7,7 @@ import {
   findOpeningError,
   isEndPending,
   recordDifferencePage,
+  recordFailedPage,
   recordOutagePage,
   trackOutage,
 } from '../../../functions/paging/outage-log.ts';
@@ -166,4 +167,18 @@ test('an outage without a page is kept until it ends if it inherited an open inc
   expect(trackOutage(outage, check)).toMatchObject({ servedSince: since, incidents: ['HELD'] });
   expect(excludeSwitchoverPause(outage, 0)).toBe(outage);
   expect(trackOutage({ ...outage, incidents: [] }, check)).toBeUndefined();
+});
+
+test('a recurrence is a new outage if the end page has failed, unless that page was sent later', () => {
+  const recovered = trackOutage(paged(['began']), { isAvailable: true, since: 0, now: minuteMs }) as Outage;
+  const failed = recordFailedPage(recovered, 'over');
+  const sentLater = recordOutagePage(failed, { topic: 'over', now: 2 * minuteMs });
+  const recur = (outage: Outage) => trackOutage(outage, { isAvailable: false, since: 3 * minuteMs, now: 3 * minuteMs });
+  expect([recovered, failed, sentLater].map((outage) => Date.parse(String(recur(outage)?.since)))).toEqual([
+    0,
+    3 * minuteMs,
+    0,
+  ]);
+  expect(isPageDue(recur(failed), 'began', 4 * minuteMs)).toBe(true);
+  expect(recordFailedPage(recovered, 'began')).toBe(recovered);
 });
