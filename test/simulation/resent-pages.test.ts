@@ -113,3 +113,42 @@ test('a healthy deployment sends no page to the pager, also after a cold start',
       [],
     );
   }));
+
+test.each<[string, Shape, string]>([
+  ['a backed-up cache', 'isolated', 'ALARM'],
+  ['a datastore', 'default', 'HELD'],
+])('if SNS rejects the end page of %s, an outage minutes later opens its own incident', (_, shape, alert) =>
+  told(asInit(shape), async (stage) => {
+    const incidents = await collectIncidents(stage, async () => {
+      await stall(stage, 7);
+      const repairs = stage.regions.map((region) =>
+        stage.faults.add({ service: 'sns', region }, { kind: '500-before' }),
+      );
+      await stage.advance(4 * minuteMs);
+      stage.caches.pause(home);
+      await stage.advance(minuteMs);
+      for (const repair of repairs) repair();
+      await stage.advance(6 * minuteMs);
+    });
+    expect(describe(incidents.filter(({ region }) => region === home))).toEqual([
+      expect.stringMatching(`^${alert} `),
+      expect.stringMatching(`^${alert}/.* open`),
+    ]);
+  }),
+);
+
+test('a flush is paged once and stored, although the cache fills up again while the journal cannot be read', () =>
+  told(asInit('spares'), async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await stage.advance(2 * minuteMs);
+    const incidents = await collectIncidents(stage, async () => {
+      const repair = failDynamodb(stage, home);
+      stage.caches.flush(home);
+      await stage.advance(3 * minuteMs);
+      stage.caches.store(home, 200);
+      repair();
+      await stage.advance(3 * minuteMs);
+    });
+    expect(describe(incidents)).toEqual([expect.stringMatching(/^EMPTIED\/flush.* open/)]);
+    expect((await gdf('gdf status catalog')).text).toContain('Keys were lost');
+  }));

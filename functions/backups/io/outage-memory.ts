@@ -14,8 +14,10 @@ export interface OutageMemory {
   readonly getFailure: (name: string) => unknown;
   /** The caches that may have an incident that their record does not list. Whoever resolves it removes the name. */
   readonly unrecorded: Set<string>;
-  /** By cluster ID. Without them, each check would find a key loss again until the journal accepts it. */
-  readonly unsavedChecks: Map<string, UnsavedCheck>;
+  /** Keeps a cluster's latest check, so that a key loss is found once, and only once, while the journal is failing. */
+  readonly rememberCheck: (clusterId: string, check: UnsavedCheck) => void;
+  /** `isRecent` means that no other execution environment has checked the cluster since. */
+  readonly recallCheck: (clusterId: string) => (UnsavedCheck & { readonly isRecent: boolean }) | undefined;
 }
 
 interface Entry {
@@ -31,12 +33,15 @@ const maxIdleMs = 2.5 * minuteMs;
 
 export const createOutageMemory = ({ clock, journal }: Pick<Ports, 'clock' | 'journal'>): OutageMemory => {
   const [entries, unrecorded] = [new Map<string, Entry>(), new Set<string>()];
+  const checks = new Map<string, UnsavedCheck & Pick<Entry, 'usedAt'>>();
+  const isRecent = ({ usedAt }: Pick<Entry, 'usedAt'>): boolean =>
+    getTimestampAgeMs(usedAt, clock.now().getTime()) < maxIdleMs;
   const remember = (name: string, entry: Omit<Entry, 'usedAt'>): void => {
     entries.set(name, { ...entry, usedAt: clock.now().toISOString() });
   };
   const recall = (name: string): Entry | undefined => {
     const entry = entries.get(name);
-    return entry && getTimestampAgeMs(entry.usedAt, clock.now().getTime()) < maxIdleMs ? entry : undefined;
+    return entry && isRecent(entry) ? entry : undefined;
   };
 
   const readIncident: Journal['readIncident'] = async (name) => {
@@ -71,6 +76,10 @@ export const createOutageMemory = ({ clock, journal }: Pick<Ports, 'clock' | 'jo
     journal: { ...journal, readIncident, updateOutage },
     getFailure: (name) => recall(name)?.failure,
     unrecorded,
-    unsavedChecks: new Map(),
+    rememberCheck: (id, check) => void checks.set(id, { ...check, usedAt: clock.now().toISOString() }),
+    recallCheck: (id) => {
+      const check = checks.get(id);
+      return check && { ...check, isRecent: isRecent(check) };
+    },
   };
 };

@@ -75,12 +75,16 @@ export const pageKeyLoss = async (
   pass: CheckedPass,
 ): Promise<'deferred' | undefined> => {
   const { id } = pass.localCluster;
-  const [key, unsavedChecks] = [toClusterRecordKey(cacheEntry, id), cacheEntry.memory?.unsavedChecks];
+  const { memory } = cacheEntry;
+  const [key, lastCheck] = [toClusterRecordKey(cacheEntry, id), memory?.recallCheck(id)];
   // The record is read before the keys are counted, so that an older count can never replace a newer one.
-  const { record: stored, replace } = await openClusterRecord(ports.journal, key);
+  const { record: stored, replace } = await openClusterRecord(ports.journal, key).catch((error: unknown) => {
+    if (!lastCheck?.isRecent) throw error;
+    return { record: lastCheck.from, replace: () => Promise.reject(error) };
+  });
   let record = await checkContents(ports, cacheEntry, {
     pass,
-    record: withUnsavedCheck(stored, unsavedChecks?.get(id)),
+    record: withUnsavedCheck(stored, lastCheck),
   });
   const [write] = await Promise.allSettled([replace(record)]);
   const losses = listPendingLosses(record);
@@ -91,15 +95,15 @@ export const pageKeyLoss = async (
     return losses.length > 0 ? 'deferred' : undefined;
   }
   const from = isStored ? record : stored;
-  if (!isStored) unsavedChecks?.set(id, { from, to: record });
+  memory?.rememberCheck(id, { from, to: record });
   for (const loss of losses) {
     await sendLossPage(ports, cacheEntry, { pass, loss });
     record = markLossPaged(record, loss);
-    unsavedChecks?.set(id, { from, to: record });
+    memory?.rememberCheck(id, { from, to: record });
     if (isStored) await updateClusterRecord(ports.journal, key, (latest) => markLossPaged(latest, loss));
   }
   if (!isStored) throw write.reason;
-  unsavedChecks?.delete(id);
+  memory?.rememberCheck(id, { from: record, to: record });
   return undefined;
 };
 

@@ -17,7 +17,7 @@ export const markLossPaged = (record: ClusterRecord, { at }: KeyLoss): ClusterRe
   losses: record.losses?.map((loss) => (loss.at === at ? { ...loss, pendingPage: undefined } : loss)),
 });
 
-/** A change to a cluster's record that the journal has not accepted. */
+/** A cluster's record in the journal, and with the changes that the journal has not accepted. */
 export interface UnsavedCheck {
   readonly from: ClusterRecord;
   readonly to: ClusterRecord;
