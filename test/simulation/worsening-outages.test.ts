@@ -42,6 +42,17 @@ test('the failure of the remaining shards opens another incident', async () => {
   expect(incidents).toEqual(matching(/east-1\/ALARM open/, /east-1\/ALARM\/\S+ open.*got worse: no shard/s));
 });
 
+test('a stalled cache that then fails opens another incident', async () => {
+  const incidents = await play('spares', async ({ caches, advance }) => {
+    caches.pause(first);
+    await advance(5 * minuteMs);
+    caches.resume(first);
+    caches.kill(first);
+    await advance(5 * minuteMs);
+  });
+  expect(incidents).toEqual(matching(/east-1\/ALARM open.*slow command/s, /east-1\/ALARM\/\S+ open.*got worse/s));
+});
+
 test('timeouts share one incident in each Region, and a cluster that is then deleted opens its own', async () => {
   const incidents = await play('caches', async (stage) => {
     stage.network.cut(home, home, 'cache');

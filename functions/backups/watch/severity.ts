@@ -7,15 +7,17 @@ import type { CacheAvailability } from './observation.ts';
 
 /**
  * The severities of a backed-up cache's outage. The journal stores these numbers. Connect timeouts are the lowest,
- * because their page says that only the health checks may be affected.
+ * because their page says that only the health checks may be affected. A stall is below a failure, because its page
+ * suggests waiting for a slow command.
  */
 export const severities = {
   someShardsTimeOut: 1,
   allShardsTimeOut: 2,
   someShardsDown: 3,
   regionUnreachable: 4,
-  allShardsDown: 5,
-  deleted: 6,
+  allShardsStalled: 5,
+  allShardsDown: 6,
+  deleted: 7,
 } as const;
 
 /** Rates a failed check. `isUnseen` means that it comes from the recovery Region, which cannot reach the other. */
@@ -27,7 +29,8 @@ export const getCacheSeverity = (
   if (availability.isDeleted) return severities.deleted;
   const isPartial = availability.hasWritableShard || availability.mayHaveWritableShard;
   if (mayBeLockout(availability)) return isPartial ? severities.someShardsTimeOut : severities.allShardsTimeOut;
-  return isPartial ? severities.someShardsDown : severities.allShardsDown;
+  if (isPartial) return severities.someShardsDown;
+  return availability.timeout === 'response' ? severities.allShardsStalled : severities.allShardsDown;
 };
 
 interface SeverityCheck {
@@ -65,6 +68,7 @@ const escalations: Readonly<Record<number, string>> = {
   [severities.allShardsTimeOut]: 'all connections time out',
   [severities.someShardsDown]: 'a shard is down',
   [severities.regionUnreachable]: 'its Region is unreachable',
+  [severities.allShardsStalled]: 'no shard responds',
   [severities.allShardsDown]: 'no shard accepts writes',
   [severities.deleted]: 'the cluster was deleted',
 };

@@ -246,6 +246,8 @@ const checks = {
   p: { state: 'unserved', hasWritableShard: true },
   u: { state: 'unserved', mayHaveWritableShard: true },
   d: { state: 'unserved', isDeleted: true },
+  /** Every shard accepts connections, but none responds. */
+  z: { state: 'unserved', timeout: 'response' },
   /** Like `x`, while a restore is running. */
   r: { state: 'unserved' },
 } as const;
@@ -263,6 +265,8 @@ test.each([
   ['a dead shard, and then all', home, 'pppppxxxxxxxx', '   A    W'],
   ['a shard that times out, and then all', home, 'ooooottttt', '   A    W'],
   ['timeouts, a dead shard and a deletion', home, 'tttttpppppddddd', '   A    W    W'],
+  ['timeouts, a stall and a failure', home, 'tttttzzzzzxxxxx', '   A    W    W'],
+  ['a failure that turns into a stall', home, 'xxxxxzzzzz', '   A'],
   ['a rise before the first page', home, 'ttdddddd', '   A'],
   ['a fall before the first page, and a rise after it', home, 'xxpppxxxx', '   A    W'],
   ['short rises', home, 'pppppxxxpxxxp', '   A'],
