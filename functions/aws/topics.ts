@@ -117,7 +117,7 @@ const buildNotPagedNotice = (
   { config, region, reason, isRecorded }: Rejection,
 ): Message => {
   const outlook = isRecorded
-    ? 'It is sent again every minute, until the topic accepts it or its cause ends.'
+    ? 'It will be sent again every minute.'
     : 'It could not be recorded, so it may not be sent again.';
   const body = [
     `The pager probably did not alert anyone to this page: ${withFullStop(subject)}`,

@@ -16,7 +16,7 @@ export const buildPendingMessage = (
         trigger.firstParagraph,
         [
           `This is the beginning of a page from ${formatDateTime(trigger.pagedAt)}. It was sent again because the pager may not have received it.`,
-          `Look for the full page in email or chat. ${status}`,
+          `Email and chat have the full page, unless their topics failed too. ${status}`,
         ].join('\n'),
       ]
     : [`This incident was about to be resolved, but its cause may have returned.\n${status}`];
