@@ -65,6 +65,15 @@ test.each<[isReported: boolean, resolver: Resolver, when: string, more: StoryOve
   expect(kindsOf('pager', { alerts: waitingFor(resolver), ...more })).toEqual(isReported ? ['FAILED stays open'] : []);
 });
 
+test.each<[isReported: boolean, alert: string, when: string, more: StoryOverrides]>([
+  [false, 'ALARM/08:10', 'no one has accepted the loss', {}],
+  [true, 'ALARM/08:10', 'a good backup follows', result('complete')],
+  [true, 'ALARM', 'no one has accepted the loss', {}],
+])('an open incident is reported: %s, if a key loss has taken over %s and %s', (isReported, alert, _, more) => {
+  const alerts = [...waitingFor('page'), ...waitingFor('keys', 8)].map((each) => ({ ...each, key: keyOf(alert) }));
+  expect(kindsOf('pager', { alerts, ...more })).toEqual(isReported ? ['ALARM stays open'] : []);
+});
+
 const [journalFails, coldStart] = [lasting('dynamodb-fails', 0, 10), event(11, 'redeploy', west)];
 
 test.each<[isReported: boolean, alert: string, when: string, events: Event[], isCache?: boolean]>([

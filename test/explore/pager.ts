@@ -88,13 +88,16 @@ const RECOVERY_MS = 8 * MINUTE_MS;
 
 /** Each page that has joined an incident may wait for another recovery. */
 const isResolvable = (story: Story, incident: Incident<SeenAlert>, at: number): boolean =>
-  incident.closedBy === 'page' ||
   story.alerts
     .concat(incident)
     .filter(({ key, region, state }) => key === incident.key && region === incident.region && state !== 'OK')
     .filter((alert) => alert.at >= incident.at && alert.at < incident.resolvedAt)
+    .filter((alert) => incident.closedBy !== 'page' || isContinuedByLoss(alert))
     .map((alert) => ({ region: alert.region, at: findRecoveryTime(story, alert) ?? Infinity }))
     .every((recovery) => getPagingDeadline(story, recovery, RECOVERY_MS) <= Math.min(at, story.endedAt));
+
+/** A key loss takes over the incident of an outage that expected it. The plain `ALARM` key would hide the next outage. */
+const isContinuedByLoss = ({ key, closedBy }: SeenAlert): boolean => closedBy === 'keys' && key.includes('/ALARM/');
 
 /** Each old cluster has its own incident, in its own Region. */
 export const isIncidentOf = ({ key, region }: Pick<Alert, 'key' | 'region'>, cluster: ClusterRef): boolean =>
