@@ -41,7 +41,7 @@ export default {
   testSequencer: '<rootDir>/test/slowest-first.js',
   // `npm run coverage` and test/branches/gate.ts demand every branch of the pure decisions.
   collectCoverageFrom: [
-    'functions/{shared,state,decision,problems,placement,publication,health,failover,switchover,advice,paging,restart,game-day,readiness,reconcile,backups}/**/*.ts',
+    'functions/{shared,state,decision,problems,placement,publication,health,failover,switchover,advice,paging,restart,game-day,readiness,recovery,reconcile,backups}/**/*.ts',
     '!**/io/**',
   ],
   coverageReporters: ['text'],

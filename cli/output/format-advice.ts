@@ -1,10 +1,11 @@
 import { type Advice, type Audience, print, runbookSection, toAnchor } from '../../functions/contract/advice.ts';
+import type { Config } from '../../functions/contract/config.ts';
 import { runbookPath } from '../../functions/contract/names.ts';
 import { gdf as program } from './programs.ts';
 
 /** The session settings that control how advice is printed. */
 export interface PrintOptions {
-  readonly config: Audience;
+  readonly config: Audience & Pick<Config, 'backups'>;
   readonly flags: string;
   readonly awsFlags: string;
 }

@@ -30,7 +30,7 @@ export const resolutionNotes: Readonly<Record<Resolver, string>> = {
   keys: describeResolution('when you accept the loss or the loaded keys, or roll back'),
   pruning: describeResolution('when a backup run in this Region succeeds'),
   restore: describeResolution('after the next successful restore'),
-  cutover: describeResolution('when a restore moves the clients'),
+  cutover: describeResolution('when the clients are moved to another cluster'),
   writes: describeResolution('when a restore moves the clients, or their Region recovers'),
   test: describeResolution('when a restore test passes'),
   publication: describeResolution('when the remaining steps of the failover are complete'),

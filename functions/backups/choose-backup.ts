@@ -96,6 +96,20 @@ export const findLatestGoodBackup = (backups: readonly StoredBackup[]): Complete
     .filter(({ manifest }) => manifest.doubt === undefined)
     .sort(newestFirst)[0];
 
+/**
+ * Returns why the active cluster's latest backup is suspect, if it is. Backups from before the last cutover or from the
+ * other Region are of another cluster, and need no decision.
+ */
+export const findSuspectReason = (
+  backups: readonly StoredBackup[],
+  inUse: PublishedEndpoint | undefined,
+): string | undefined => {
+  const movedAt = inUse?.promotedAt === undefined ? 0 : Date.parse(inUse.promotedAt);
+  return backups
+    .filter(({ at, manifest }) => manifest && at > movedAt && (!inUse || manifest.region === inUse.primaryRegion))
+    .toSorted((a, b) => b.at - a.at)[0]?.manifest?.doubt;
+};
+
 /** Returns the backup to restore, or the reason that there is none. */
 export const chooseBackup = (
   backups: readonly StoredBackup[],

@@ -3,6 +3,7 @@ import type { AvailabilityVerdict } from './availability.ts';
 import type { GroupedIncident } from './grouped-incidents.ts';
 import type { GameDayPause } from './journal.ts';
 import type { PageCommand, PageRequest, Resolver } from './message.ts';
+import type { RemainingTasks } from './recovery.ts';
 import type { Region } from './region.ts';
 
 /** The subject prefix for each kind of page. Users' mail rules match on these. */
@@ -34,6 +35,8 @@ export const subjectPrefixes = {
   difference: 'DIFFERENCE',
   /** A cache accepts writes, but has lost its keys. */
   emptied: 'DATA LOST',
+  /** Tasks remain after a recovery. */
+  remaining: 'TO DO',
   /** An outage or another problem is resolved. */
   over: 'OK',
   /** Someone is testing page delivery. */
@@ -69,6 +72,8 @@ export interface Page {
   readonly action?: Advice | undefined;
   /** The sender's other problems that have been paged and are still ongoing. */
   readonly open?: readonly string[];
+  /** What remains after a recovery, if the sender has checked. */
+  readonly tasks?: RemainingTasks;
   readonly move?: PageMove | undefined;
   /** The game day pause that is recorded in the journal, and the time of the page. */
   readonly gameDay?: { readonly pause: GameDayPause; readonly now: number } | undefined;

@@ -15,6 +15,7 @@ import {
   type RestoreReadinessPorts,
 } from '../backups/io/check-restore-readiness.ts';
 import { shareReads } from '../backups/io/read-prerequisites.ts';
+import { trackCacheRecoveries } from '../backups/io/read-remaining.ts';
 import { resolveRunIncidents } from '../backups/io/resolve-incidents.ts';
 import type { Settings } from '../contract/settings.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
@@ -32,7 +33,7 @@ const Input = z.object({ source: z.string().optional() });
  * Runs every five minutes. Deletes the clusters of finished tests and, if clients use the other Region, checks whether
  * this Region could host a restore. Every hour, and when invoked manually, it also checks the prerequisites of a
  * configured restore, and then publishes and returns the age in hours of the data in the latest complete backup.
- * Each pass also resolves the incidents of failed runs whose cause has ended.
+ * Each pass also resolves the incidents of failed runs whose cause has ended, and pages what remains after a recovery.
  */
 export const measureBackups =
   (ports: RestoreReadinessPorts & Pick<Ports, 'log'>, settings: Settings) =>
@@ -50,6 +51,7 @@ export const measureBackups =
         settings,
         caches.map(([name]) => name),
       );
+      await trackCacheRecoveries(ports, settings);
     });
   };
 

@@ -35,6 +35,7 @@ import { getOutagePageDelayMs, preferredRegionPageDelayMs } from '../reconcile/o
 import type { FailureStreak, Pass, PassFindings, ReconcilePorts } from '../reconcile/pass.ts';
 import { addFailedPass } from '../reconcile/pass-state.ts';
 import { buildRegionInfo } from '../reconcile/region-info.ts';
+import { trackRecoveries } from '../recovery/io/track.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../shared/call-result.ts';
 import { settleAll } from '../state/io/settle-all.ts';
 import { listDatastoresInRegion } from '../state/observation.ts';
@@ -114,11 +115,12 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     // With `backupsOnly`, this function may not write to the journal.
     if (datastores.length === 0) return {};
     const startedAt = ports.clock.now().getTime();
-    const findings: PassFindings = { checks: new Map(), recoveries: [] };
+    const findings: PassFindings = { checks: new Map(), recoveries: [], remaining: new Map() };
     const invocation = { settings, requestId, isFollowUp, findings, sharedIncidents: shareIncidents(ports, settings) };
     return settleAll(datastores, (name, datastore) => runPass({ ...invocation, name, datastore })).finally(async () => {
       await finishPass({ startedAt, checks: findings.checks });
       await ports.pager.resolveRecovered(findings.recoveries);
+      if (findings.remaining.size > 0) await trackRecoveries(ports, settings, async () => findings.remaining);
     });
   };
 };

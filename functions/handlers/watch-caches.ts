@@ -26,6 +26,8 @@ import { createPassFinisher } from '../paging/io/finish-pass.ts';
 import { scheduledPager } from '../paging/io/pager.ts';
 import { shareIncidents } from '../paging/io/shared-incidents.ts';
 import type { CacheCheck } from '../ports.ts';
+import { trackRecoveries } from '../recovery/io/track.ts';
+import type { RecoveryCheck } from '../recovery/plan-pages.ts';
 import { settleAll } from '../state/io/settle-all.ts';
 
 const Input = z.object({});
@@ -44,15 +46,24 @@ export const watchCaches = (ports: WatchPorts, settings: Settings) => {
     const [startedAt, checks] = [ports.clock.now().getTime(), new Map<string, CacheCheck>()];
     const isGrouped = settings.config.fewerWakes === 'grouped' && caches.length > 1;
     const batch: PageBatch | undefined = isGrouped ? { outages: [], timeouts: [], moves: [] } : undefined;
-    const sharedIncidents = shareIncidents(ports, settings);
+    const remaining = new Map<string, RecoveryCheck>();
+    const pass = {
+      config: settings.config,
+      batch,
+      memory,
+      sharedIncidents: shareIncidents(ports, settings),
+      checks,
+      remaining,
+    };
     return settleAll(caches, (name) => {
       const cacheEntry = getBackedUpEntry(settings, name);
       return cacheEntry.kind === 'cache'
-        ? watchCache(sharedPorts, { ...cacheEntry, config: settings.config, batch, memory, sharedIncidents, checks })
+        ? watchCache(sharedPorts, { ...cacheEntry, ...pass })
         : keepTouchCacheWarm(sharedPorts, cacheEntry);
     })
       .finally(() => batch && pageBatch(ports, settings, batch))
-      .finally(() => finishPass({ startedAt, checks }));
+      .finally(() => finishPass({ startedAt, checks }))
+      .finally(() => remaining.size > 0 && trackRecoveries(ports, settings, async () => remaining));
   };
 };
 

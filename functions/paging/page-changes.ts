@@ -24,10 +24,14 @@ export const listPageChanges = (
   const pagedAt = now.toISOString();
   const resolutions = new Map(toResolve.map((key) => [key, toResolution(pagedAt)]));
   if (!toOpen) return resolutions;
-  const { expiresAt, group, problemSince, recoveryOf: cache = page.datastore ?? '' } = page;
+  const { expiresAt, group, problemSince, recoveryOf = page.datastore ?? '', caches = [recoveryOf] } = page;
   const recovery = Recovery.safeParse(toOpen.closedBy).data;
   // A rejected request may specify any cache, and nothing would report its recovery.
-  const until = recovery && new Map(listConfiguredCaches(config)).has(cache) ? { cache, recovery, pagedAt } : undefined;
+  const configured = new Map(listConfiguredCaches(config));
+  const until =
+    recovery && caches.every((cache) => configured.has(cache))
+      ? caches.map((cache) => ({ cache, recovery, pagedAt }))
+      : undefined;
   const trigger = {
     subject: message.subject,
     firstParagraph: message.chat.body.split('\n\n', 1).join().slice(0, maxParagraphLength).toWellFormed(),

@@ -1,4 +1,4 @@
-import type { AwaitedRecovery, IncidentEntry, PagerEvent } from '../contract/incident-record.ts';
+import type { IncidentEntry, PagerEvent } from '../contract/incident-record.ts';
 import { dayMs, getTimestampAgeMs, minuteMs } from '../shared/time.ts';
 
 /*
@@ -9,8 +9,8 @@ import { dayMs, getTimestampAgeMs, minuteMs } from '../shared/time.ts';
  */
 
 /** What a page, or the end of its cause, wants for one dedup key. */
-export interface IncidentChange extends Pick<IncidentEntry, 'wanted' | 'closedBy' | 'pagedAt' | 'trigger' | 'group'> {
-  readonly until?: AwaitedRecovery | undefined;
+export interface IncidentChange
+  extends Pick<IncidentEntry, 'wanted' | 'closedBy' | 'pagedAt' | 'trigger' | 'until' | 'group'> {
   /** See `Page.problemSince`. */
   readonly problemSince?: string | undefined;
 }
@@ -64,11 +64,13 @@ const routeTrigger = (entry: IncidentEntry | undefined, change: IncidentChange):
   const mayBeStale =
     entry !== undefined &&
     (entry.pending.includes('resolve') || (entry.wanted === 'resolved' ? entry.repeats : entry.pagedAt < problemSince));
-  const otherCauses = (entry?.until ?? []).filter(({ recovery }) => recovery !== until?.recovery);
+  const otherCauses = (entry?.until ?? []).filter(
+    ({ cache, recovery }) => !until?.some((cause) => cause.cache === cache && cause.recovery === recovery),
+  );
   return {
     pending: mayBeStale ? ['resolve', 'trigger'] : ['trigger'],
     trigger,
-    until: until ? [...otherCauses, until] : entry?.until,
+    until: until ? [...otherCauses, ...until] : entry?.until,
     group,
   };
 };

@@ -16,6 +16,7 @@ import type { Observation } from '../state/observation.ts';
 import { getHighestEpochParameter } from '../state/published-parameter.ts';
 import { areAllResponding } from '../state/roles.ts';
 import type { AppliedPass, DuePage } from './pass.ts';
+import { listPassTasks } from './remaining.ts';
 
 /** How long clients must have been able to write before the end is paged, because the next check may fail again. */
 export const stableRecoveryMs = 30_000;
@@ -62,16 +63,19 @@ export const planRecoveryPage = (
   ];
   return {
     topic: 'over',
-    page: buildOutageEndedPage({
-      datastore,
-      region,
-      outage: outage.since,
-      availability,
-      until,
-      remaining: remainingProblems,
-      moved: cutover,
-      emptiedPart: keyLoss,
-    }),
+    page: {
+      ...buildOutageEndedPage({
+        datastore,
+        region,
+        outage: outage.since,
+        availability,
+        until,
+        remaining: remainingProblems,
+        moved: cutover,
+        emptiedPart: keyLoss,
+      }),
+      tasks: listPassTasks(pass, outage.replaced),
+    },
   };
 };
 
@@ -109,19 +113,18 @@ export const detectKeyLossSincePromotion = (
 };
 
 const planRejoinedPage = (
-  { observation, assessment }: AppliedPass,
+  pass: AppliedPass,
   { replaced, since, told: pagesSent }: Outage,
 ): DuePage | SuppressionReason => {
+  const { observation, assessment } = pass;
   if (replaced === undefined || pagesSent.at(-1)?.topic !== 'over') return 'AlreadyPaged';
   if (!valueOrUndefined(observation.demotions?.get(replaced))?.isDone) return 'NotDemotedYet';
   // A page older than this outage is kept only if the Region was replaced in an earlier outage.
   const outage = pagesSent.some(({ at }) => at < since) ? undefined : since;
   const { name: datastore, localRegion: region } = observation;
   const { availability } = assessment.health;
-  return {
-    topic: 'follows',
-    page: buildRegionRejoinedPage({ datastore, region, outage, availability, oldPrimary: replaced }),
-  };
+  const page = buildRegionRejoinedPage({ datastore, region, outage, availability, oldPrimary: replaced });
+  return { topic: 'follows', page: { ...page, tasks: listPassTasks(pass, undefined) } };
 };
 
 /** Lists the paged problems that an operator still has to resolve. Another difference may hide a separation. */

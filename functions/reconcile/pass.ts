@@ -8,6 +8,7 @@ import type { SharedIncidents } from '../paging/shared-incidents.ts';
 import type { CacheCheck, Ports, RecoveryObserver } from '../ports.ts';
 import type { Problem } from '../problems/problem.ts';
 import type { PlainParameterComparison } from '../publication/plain-copies.ts';
+import type { RecoveryCheck } from '../recovery/plan-pages.ts';
 import type { Releases } from '../state/releases.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 
@@ -32,6 +33,7 @@ export interface Pass {
 export interface PassFindings {
   readonly checks: Map<string, CacheCheck>;
   readonly recoveries: RecoveryObserver[];
+  readonly remaining: Map<string, RecoveryCheck>;
 }
 
 /** The state of a pass after observing. */

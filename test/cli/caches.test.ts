@@ -5,8 +5,9 @@ import {
   evaluateCacheReadiness,
   formatOutageLines,
 } from '../../cli/inspect/cache/cache-readiness.ts';
-import { buildCacheReport, findFailbackStep } from '../../cli/inspect/cache/cache-report.ts';
+import { buildCacheReport } from '../../cli/inspect/cache/cache-report.ts';
 import { formatCacheStatusLines, toCacheStatusJson } from '../../cli/inspect/cache/cache-status.ts';
+import { listCacheTasks } from '../../cli/inspect/cache/cache-tasks.ts';
 import {
   type CacheRegion,
   type CacheState,
@@ -315,7 +316,9 @@ test.each([
   [1, undefined],
   [0, aRun],
 ])('gdf status offers %i ways to fail back (none during a restore)', (count, run) => {
-  expect([findFailbackStep({ ...restored(), cache: withSpare, run }) ?? []].flat()).toHaveLength(count);
+  expect(
+    listCacheTasks({ ...restored(), cache: withSpare, run }).filter(({ kind }) => kind === 'failback'),
+  ).toHaveLength(count);
 });
 
 test('gdf ready fails while the Region that takes the backups cannot reach the recovery Region', () => {

@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals';
-import { buildCleanupCommand } from '../../cli/inspect/cache/cleanup-command.ts';
 import type { CacheRegion, CacheState } from '../../cli/inspect/cache/read-cache.ts';
 import { type Candidate, decideCleanup } from '../../cli/operate/cleanup/decide.ts';
 import {
@@ -13,6 +12,7 @@ import { type ClusterMetrics, evaluateUsage, type Usage } from '../../cli/operat
 import config from '../../failover.config.ts';
 import type { ClusterView } from '../../functions/backup-ports.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
+import { buildCleanupCommand } from '../../functions/paging/pages/cleanup-command.ts';
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import {
   abroad,

@@ -1,13 +1,10 @@
 import { expect, test } from '@jest/globals';
-import { recommendCacheAction } from '../../cli/inspect/cache/cache-recommendation.ts';
-import { findFailbackStep } from '../../cli/inspect/cache/cache-report.ts';
 import type { CacheState } from '../../cli/inspect/cache/read-cache.ts';
 import type { RegionStatus } from '../../cli/inspect/datastore/read-region.ts';
 import type { Status } from '../../cli/inspect/datastore/read-status.ts';
 import { formatServicesCell } from '../../cli/inspect/overview/cells.ts';
 import type { OverviewData } from '../../cli/inspect/overview/frame.ts';
 import { formatStatusOverview } from '../../cli/inspect/overview/status-overview.ts';
-import { withoutDeferredSteps } from '../../cli/inspect/status/steps.ts';
 import { type Line, renderLine } from '../../cli/output/text.ts';
 import { wrapLine } from '../../cli/output/wrap-line.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
@@ -112,8 +109,8 @@ test.each([
     cache: { ...backups.catalog, network: {} },
     regions: [east, west].map((region) => ({ region, published, notes, cluster: answered({ status: 'available' }) })),
   };
-  const { steps } = recommendCacheAction({ ...downCache('b'), run }, '');
-  expect(withoutDeferredSteps([findFailbackStep(restored) ?? []].flat(), steps)).toHaveLength(count);
+  const text = textOf(overviewOf({ caches: [restored, { ...downCache('b'), run }] }));
+  expect(text.match(/^To preview a failback|^A failback needs/gm) ?? []).toHaveLength(count);
 });
 
 test('gdf restore --all is only suggested if every cache that is down needs a restore', () => {

@@ -33,13 +33,7 @@ import { evaluateActiveCluster, findCacheOutage, findOpenKeyLoss, isCacheWritabl
 import { findClusterView, findCurrentCluster, getDefaultRestoreTarget } from './cache-clusters.ts';
 import type { CacheRegion, CacheState } from './read-cache.ts';
 import { buildRetryStep, listStepsWithoutOutage } from './steps-without-outage.ts';
-import {
-  describeWaitingCluster,
-  findWaitingCluster,
-  listCutoverCaveats,
-  offerCutover,
-  offerDeletion,
-} from './waiting-cluster.ts';
+import { describeWaitingCluster, findWaitingCluster, listCutoverCaveats, offerCutover } from './waiting-cluster.ts';
 
 /**
  * Recommends the next step for a cache. Because a restore loses writes, it is recommended only for a recorded outage,
@@ -62,15 +56,13 @@ export const recommendCacheAction = (cacheState: CacheState, flags: string): Rec
 const withCutoverStep = (cacheState: CacheState, steps: readonly NextStep[]): readonly NextStep[] => {
   const waiting = findWaitingCluster(cacheState);
   if (!waiting || !isCacheWritable(cacheState)) return steps;
-  const offer = offerCutover(cacheState, waiting);
-  // Only in a rollback is the older data known to be wanted. The outage that it was restored for may have ended.
-  const [command, ...alternatives] = waiting.isRollback ? [offer] : [offerDeletion(cacheState, waiting), offer];
   const cutover: NextStep = {
     action: 'decide',
     severity: findOpenKeyLoss(cacheState) ? 'loss' : 'warning',
     text: describeWaitingCluster(waiting),
-    command,
-    alternatives: [...alternatives, ...listCutoverCaveats(cacheState, waiting)],
+    summary: 'A restored cluster is waiting for a cutover.',
+    command: offerCutover(cacheState, waiting),
+    alternatives: listCutoverCaveats(cacheState, waiting),
     // `gdf move` leaves its clusters waiting until all of them are ready. A rollback is not part of a move.
     causes: waiting.isRollback ? [] : ['AwaitRun'],
   };

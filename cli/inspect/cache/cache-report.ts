@@ -1,12 +1,5 @@
 import { explainCacheProblem } from '../../../functions/backups/advice/messages.ts';
-import { isClusterIdFree } from '../../../functions/backups/advice/restore-targets.ts';
-import { isUsableStatus } from '../../../functions/backups/catalog.ts';
-import { getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
-import { type Advice, advice } from '../../../functions/contract/advice.ts';
-import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import { mayHaveFixedHost } from '../../../functions/contract/fixed-host.ts';
-import { gdfCommand, gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
-import { hasDeclaredPath } from '../../../functions/placement/network-path.ts';
 import { getAlertName } from '../../../functions/problems/problem.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { dayMs } from '../../../functions/shared/time.ts';
@@ -17,10 +10,9 @@ import { toWarningNote } from '../../output/notes.ts';
 import { buildUnreadNote, listBackgroundReadNotes, toGroupCode, toUnreachableCode } from '../status/notes.ts';
 import type { StatusReport } from '../status/report.ts';
 import { buildStatusReport } from '../status/report.ts';
-import type { NextStep } from '../status/steps.ts';
-import { evaluateCacheClients, findCacheOutage, isCacheWritable, listCacheDifferences } from './cache-clients.ts';
-import { listObservedClusters } from './cache-clusters.ts';
+import { evaluateCacheClients, findCacheOutage, listCacheDifferences } from './cache-clients.ts';
 import { recommendCacheAction } from './cache-recommendation.ts';
+import { adviseOnStrandedClients, listCacheTasks } from './cache-tasks.ts';
 import { listWritesNotes } from './cache-writes.ts';
 import { hasOngoingWrites, listOldClusterNotes } from './old-clusters.ts';
 import type { CacheRegion, CacheState } from './read-cache.ts';
@@ -44,7 +36,15 @@ export const buildCacheReport = (cacheState: CacheState, options: PrintOptions):
     ...regions.flatMap((source) => listRegionNotes(source, cacheState)),
     ...listGeneralCacheNotes(cacheState),
   ];
-  const findings = { ...evaluateCacheClients(cacheState), move, notes, steps };
+  const tasks = listCacheTasks(cacheState);
+  const findings = {
+    ...evaluateCacheClients(cacheState),
+    move,
+    notes,
+    steps,
+    tasks,
+    taskAlternatives: adviseOnStrandedClients(cacheState, tasks),
+  };
   return buildStatusReport(findings, { ...cacheState, inUse: findActiveRegionName(regions) }, options);
 };
 
@@ -100,41 +100,4 @@ const listRegionNotes = (source: CacheRegion, { regions, now }: CacheState): rea
       buildUnreadNote(region, listCacheReads(source)),
   ];
   return notes.flatMap((note) => note || []);
-};
-
-/** Says how a cache in its recovery Region can return. Staying there is no problem, so the headline ignores this. */
-export const findFailbackStep = (cacheState: CacheState): NextStep | undefined => {
-  const { name, cache, regions, run } = cacheState;
-  const { home } = cache;
-  const inUse = findActiveRegionName(regions) ?? home;
-  if (inUse === home || run || findCacheOutage(cacheState)) return undefined;
-  const homeClusters = listObservedClusters(cacheState).filter(({ region }) => region === home);
-  const oldClusters = homeClusters.filter(({ view }) => isUsableStatus(valueOrUndefined(view)?.status));
-  const hasFreeId = homeClusters.some(isClusterIdFree);
-  // If both IDs are taken, either cluster may have the later data, and a run would not choose between them.
-  const compare = (cluster: Cluster): Advice => {
-    const clusterId = hasFreeId ? undefined : getIdIfAmbiguous(cache, cluster);
-    const command = gdfCommand('restore', name, { existing: true, region: home, clusterId, dryRun: true });
-    return advice`check what ${oldClusters.length > 1 ? cluster.id : 'the cluster'} in ${home} still contains: ${command}`;
-  };
-  const preview = gdfMoveCommand([name], { region: home, dryRun: true });
-  // No check can detect that an application cannot reach its cache. Such an application has not written to the
-  // recovery Region, so its old cluster may have the latest data.
-  const canOnlyMove = oldClusters.length === 0 && hasFreeId && cache.restore[home] !== undefined;
-  const remedies = canOnlyMove ? [advice`preview a failback: ${preview}`] : oldClusters.map(compare);
-  const ifStranded = hasDeclaredPath(cache, { from: home, to: inUse })
-    ? []
-    : remedies.map((remedy) => advice`If your application cannot reach ${inUse}, ${remedy}`);
-  // A failback waits until every cutover has finished, and the Regions agree on its result.
-  const base = { severity: 'warning', causes: ['FollowRun', 'AwaitRun', 'AwaitEndpoint', 'KeepWritersAway'] } as const;
-  // With two old clusters, the preview says how to free an ID.
-  const canPreview = oldClusters.length > (hasFreeId ? 0 : 1) && isCacheWritable(cacheState);
-  const [text, ...alternatives] = ifStranded;
-  if (!canPreview) return text === undefined ? undefined : { ...base, action: 'check', text, alternatives };
-  return {
-    ...base,
-    action: 'fail back',
-    text: advice`To preview a failback with the current data: ${preview}`,
-    alternatives: ifStranded,
-  };
 };

@@ -14,7 +14,6 @@ import { toPagerJson } from '../readiness/pager-topic.ts';
 import { hasSplitIncident, hasStrandedIncident } from '../services/service-layout.ts';
 import { areAllServicesCurrent, formatServiceLines, toServicesJson } from '../services/service-status.ts';
 import { formatHeadline, formatHeadlineNotes } from '../status/report.ts';
-import { formatStep } from '../status/steps.ts';
 import {
   describeCacheClients,
   evaluateActiveCluster,
@@ -22,7 +21,7 @@ import {
   isCacheWritable,
   type ObservedCluster,
 } from './cache-clients.ts';
-import { buildCacheReport, findFailbackStep, listGeneralCacheNotes } from './cache-report.ts';
+import { buildCacheReport, listGeneralCacheNotes } from './cache-report.ts';
 import { listWritesNotes } from './cache-writes.ts';
 import { hasOverdueWrites, listWrittenClusters } from './old-clusters.ts';
 import { type CacheRegion, type CacheState, isParameterEdited } from './read-cache.ts';
@@ -32,10 +31,8 @@ export const formatCacheStatusLines = (cacheState: CacheState, options: PrintOpt
   const headers = ['REGION', 'CLUSTER', 'PARAMETER POINTS TO', 'LATEST BACKUP', 'LAST RESTORE TEST'];
   const rows = cacheState.regions.map((item) => toRow(item, cacheState));
   const { headline } = buildCacheReport(cacheState, options);
-  const failback = findFailbackStep(cacheState);
   return [
     ...formatHeadline({ name: cacheState.name, writes: listWritesNotes(cacheState) }, headline, options.config),
-    ...(failback ? formatStep(failback, options) : []).map(indented),
     ...formatHeadlineNotes(
       selectNotes(listGeneralCacheNotes(cacheState), listUnreachableCodes(cacheState.regions)),
       options,

@@ -8,7 +8,11 @@ import { chooseRestoreTarget, type DescribedCluster } from '../../../functions/b
 import { getBackedUpEntry } from '../../../functions/backups/cache-entry.ts';
 import type { LocalCache } from '../../../functions/backups/catalog.ts';
 import type { StoredBackup } from '../../../functions/backups/choose-backup.ts';
-import { findLatestGoodBackup, markAbandonedClusterBackups } from '../../../functions/backups/choose-backup.ts';
+import {
+  findLatestGoodBackup,
+  findSuspectReason,
+  markAbandonedClusterBackups,
+} from '../../../functions/backups/choose-backup.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { readBackups } from '../../../functions/backups/io/read-backups.ts';
 import {
@@ -259,17 +263,6 @@ const readWatchAlarm = shareRead((session, region) => {
   const name = deploymentNames(session.config).operationAlarm('caches-unwatched');
   return session.withTimeout(region, getAdapter(session, monitoring, region).readAlarms(region, [name]));
 });
-
-/** Backups from before the last cutover or from the other Region are of another cluster, and need no decision. */
-const findSuspectReason = (
-  backups: readonly StoredBackup[],
-  inUse: PublishedEndpoint | undefined,
-): string | undefined => {
-  const movedAt = inUse?.promotedAt === undefined ? 0 : Date.parse(inUse.promotedAt);
-  return backups
-    .filter(({ at, manifest }) => manifest && at > movedAt && (!inUse || manifest.region === inUse.primaryRegion))
-    .toSorted((a, b) => b.at - a.at)[0]?.manifest?.doubt;
-};
 
 /** Lists running and recently stopped restores. The result is shared by all caches that are read together. */
 export const createRestoreLister = (session: Session): Restores =>

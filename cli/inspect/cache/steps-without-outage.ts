@@ -9,14 +9,13 @@ import { isUsableStatus } from '../../../functions/backups/catalog.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import type { Advice, Severity } from '../../../functions/contract/advice.ts';
 import { advice, gdf } from '../../../functions/contract/advice.ts';
-import { parseIntervalMs } from '../../../functions/contract/backups.ts';
 import type { KeyLoss } from '../../../functions/contract/lineage.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { gdfCommand, toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { formatLoadOffer, loadCaveats } from '../../../functions/paging/pages/lines.ts';
 import { getAlertName, withoutRegion } from '../../../functions/problems/problem.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
-import { formatDateTime, formatDuration, hourMs } from '../../../functions/shared/time.ts';
+import { formatDateTime } from '../../../functions/shared/time.ts';
 import { formatNumber, pluralise } from '../../../report/format.ts';
 import { isStackMissing } from '../../aws/deployed.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
@@ -33,6 +32,7 @@ import {
 } from './cache-clients.ts';
 import { findCurrentCluster, listObservedClusters, withUsableSpares } from './cache-clusters.ts';
 import { evaluateCacheReadiness, isBackupOfAnotherCluster, lacksOnlyBackup } from './cache-readiness.ts';
+import { listCacheTasks } from './cache-tasks.ts';
 import { hasOngoingWrites, listOldClusterSteps } from './old-clusters.ts';
 import type { CacheState } from './read-cache.ts';
 import {
@@ -196,7 +196,10 @@ const adviseOnBackups = (cacheState: CacheState): NextStep | undefined => {
   if (hasOngoingWrites(cacheState)) return undefined;
   const readiness = evaluateCacheReadiness(cacheState);
   const occupied = readiness.find(({ findings }) => findings.some(({ subject }) => subject === 'cluster'));
-  if (occupied) return buildReadyStep(name, 'blocker', `Another cluster in ${occupied.region} blocks a restore there.`);
+  if (occupied) {
+    const step = buildReadyStep(name, 'blocker', `Another cluster in ${occupied.region} blocks a restore there.`);
+    return isListedForCleanup(cacheState, occupied.region) ? { ...step, action: 'clean up', command: undefined } : step;
+  }
   const unready = readiness.filter(({ isReady }) => !isReady);
   if (!unready.every(lacksOnlyBackup)) return buildReadyStep(name, 'blocker', 'A restore would not work.');
   const locations = unready.map(({ region }) => region).join(' or ');
@@ -205,25 +208,13 @@ const adviseOnBackups = (cacheState: CacheState): NextStep | undefined => {
   const openFinding = readiness
     .flatMap(({ findings }) => findings)
     .find(({ pagedAt, reason }) => pagedAt || reason === 'backup-age');
-  if (openFinding) return buildReadyStep(name, 'warning', `${openFinding.reason} is unresolved.`);
-  return adviseOnOverdueBackup(cacheState);
+  return openFinding && buildReadyStep(name, 'warning', `${openFinding.reason} is unresolved.`);
 };
 
-/** The time that a scheduled backup may take before it counts as overdue. */
-const backupGraceMs = hourMs;
-
-/** A failed backup is paged once, and `backup-age` fires only a whole period later. */
-const adviseOnOverdueBackup = ({ name, cache, lastGoodBackup, now }: CacheState): NextStep | undefined => {
-  const ageMs = lastGoodBackup ? now.getTime() - Date.parse(lastGoodBackup.dataFrom) : 0;
-  if (ageMs <= parseIntervalMs(cache.every) + backupGraceMs) return undefined;
-  return {
-    action: 'check',
-    severity: 'warning',
-    text: `A scheduled backup has failed or is late, so the last good one is ${formatDuration(ageMs)} old.`,
-    summary: 'A scheduled backup has failed or is late.',
-    command: advice`To take one now: ${gdfCommand('backup', name)}`,
-  };
-};
+const isListedForCleanup = (cacheState: CacheState, region: string): boolean =>
+  listCacheTasks(cacheState).some(
+    (task) => 'clusters' in task && task.clusters.some((cluster) => cluster.region === region),
+  );
 
 /** Only the recovery Region counts, as in a default restore test. `gdf ready` also lists the home Region. */
 const adviseOnTests = (cacheState: CacheState): NextStep | undefined => {
@@ -237,6 +228,7 @@ const adviseOnTests = (cacheState: CacheState): NextStep | undefined => {
   const unused = listObservedClusters(cacheState).find(
     (cluster) => regions.includes(cluster.region) && valueOrUndefined(cluster.view) && !isSameCluster(inUse, cluster),
   );
+  if (unused && isListedForCleanup(cacheState, unused.region)) return undefined;
   if (unused)
     return buildReadyStep(name, 'reminder', `Another cluster in ${unused.region} blocks restore tests there.`);
   if (!readiness.some(({ findings }) => findings.some(({ reason }) => reason === 'RestoreUntested'))) return undefined;

@@ -13,7 +13,6 @@ import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { dayMs, formatDateTime } from '../../../functions/shared/time.ts';
 import { findCurrentCluster, listObservedClusters } from './cache-clusters.ts';
-import { buildCleanupCommand } from './cleanup-command.ts';
 import { type CacheState, findActiveParameter, findActiveRegionName } from './read-cache.ts';
 
 /** A restored cluster that only lacks its cutover. Every function in this file is pure. */
@@ -57,9 +56,6 @@ export const offerCutover = (cacheState: CacheState, { id, region, backup }: Wai
   const condition = isIsolated ? `, once your application can reach the isolated network ${acceptCaveat}` : '';
   return advice`To move the clients and lose ${loss}${condition}: ${gdfCommand('restore', name, options)}`;
 };
-
-export const offerDeletion = ({ deployment }: CacheState, cluster: WaitingCluster): Advice =>
-  advice`If your application can write and you do not want to move it, delete that cluster: ${buildCleanupCommand(deployment, [cluster])}`;
 
 /** What applications need for that cutover. During an outage, the headline and its notes already say so. */
 export const listCutoverCaveats = (cacheState: CacheState, { region: to }: WaitingCluster): readonly Advice[] => {

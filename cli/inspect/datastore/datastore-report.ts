@@ -1,6 +1,8 @@
 import type { Outage } from '../../../functions/contract/journal.ts';
+import type { RemainingTasks } from '../../../functions/contract/recovery.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { describeGameDayPause } from '../../../functions/paging/lead/game-day.ts';
+import { listRemaining } from '../../../functions/recovery/remaining.ts';
 import { withTimeoutCause } from '../../../functions/shared/cache-timeout.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { isSameEpoch } from '../../../functions/shared/epoch.ts';
@@ -23,6 +25,7 @@ import { listOpenProblems } from './open-problems.ts';
 import type { RegionStatus } from './read-region.ts';
 import { getReportedRole, isRegionUnreachable, listRegionReads } from './read-region.ts';
 import type { Status } from './read-status.ts';
+import { hasDetected } from './standby.ts';
 
 /** The notes and next steps of a datastore. Every function in this file is pure. */
 
@@ -39,9 +42,29 @@ export const buildDatastoreReport = (status: Status, options: PrintOptions): Sta
       ),
     ],
     steps: [findNextStep(status, options) ?? []].flat(),
+    tasks: listDatastoreTasks(status),
   };
   const inUse = getHighestPublished(regions)?.primaryRegion;
   return buildStatusReport(findings, { ...status, cache, inUse, canSwitchOver: true }, options);
+};
+
+const listDatastoreTasks = (status: Status): RemainingTasks => {
+  const { regions, availability, gameDay, readAt: now } = status;
+  const journals = new Map(regions.map(({ region, incident }) => [region, valueOrUndefined(incident)]));
+  const failing = regions.filter((each) => hasDetected(each, 'StandbyDown') || hasDetected(each, 'ReplicationStopped'));
+  return listRemaining({
+    ...status,
+    parameter: getHighestPublished(regions),
+    groups: new Map(regions.map(({ region, group }) => [region, group])),
+    published: new Map(regions.map(({ region, published }) => [region, published])),
+    journals,
+    down: [
+      ...failing.map(({ region }) => region),
+      ...[...journals.values()].flatMap((each) => each?.outage?.replaced ?? []),
+    ],
+    isSettled: availability.state === 'served' && !gameDay,
+    now,
+  });
 };
 
 /** The notes that have no cell or row in the detailed view, which prints them below its headline. */

@@ -49,7 +49,7 @@ const isDetaching = (regionState: RegionStatus, { datastore, regions }: Status):
   return (findLocalMember(view, { localRegion, datastore })?.status ?? 'disassociating') === 'disassociating';
 };
 
-const hasDetected = ({ state: reconcileState }: RegionStatus, problem: string): boolean =>
+export const hasDetected = ({ state: reconcileState }: RegionStatus, problem: string): boolean =>
   (valueOrUndefined(reconcileState)?.standing ?? []).some(
     ({ reason, firstSeenAt }) => reason === problem && firstSeenAt,
   );

@@ -8,7 +8,7 @@ import type { NoteSubject } from '../../output/notes.ts';
 import { danger, warning } from '../../output/text.ts';
 import { findCacheOutage } from '../cache/cache-clients.ts';
 import { recommendCacheAction } from '../cache/cache-recommendation.ts';
-import { buildCacheReport, findFailbackStep } from '../cache/cache-report.ts';
+import { buildCacheReport } from '../cache/cache-report.ts';
 import { hasOngoingWrites } from '../cache/old-clusters.ts';
 import type { CacheState } from '../cache/read-cache.ts';
 import { findActiveRegionName } from '../cache/read-cache.ts';
@@ -85,7 +85,6 @@ export const buildCacheStatusEntry = (cacheState: CacheState, options: PrintOpti
       : { WRITES: `see ${sourceDatastore}` };
   return {
     ...report,
-    steps: [...report.steps, findFailbackStep(cacheState) ?? []].flat(),
     name,
     kind: 'backed-up cache',
     cells: {

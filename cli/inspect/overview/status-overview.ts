@@ -1,15 +1,17 @@
 import { nothingToDo } from '../../../functions/paging/lead/headline.ts';
+import { describeRemainingTasks } from '../../../functions/paging/lead/remaining-tasks.ts';
 import { formatTime } from '../../../functions/shared/time.ts';
 import { pluralise } from '../../../report/format.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
-import type { PrintOptions } from '../../output/format-advice.ts';
+import { formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
 import type { Note } from '../../output/notes.ts';
-import { formatNotes, isCritical, isUrgent, selectNotes } from '../../output/notes.ts';
+import { formatNotes, isCritical, isUrgent, selectNotes, toWarningNote } from '../../output/notes.ts';
 import { gdf } from '../../output/programs.ts';
 import type { Line } from '../../output/text.ts';
 import { compact } from '../../output/text.ts';
 import { toUnreachableCode } from '../status/notes.ts';
-import { type NextStep, toStepNote, withoutDeferredSteps } from '../status/steps.ts';
+import { defersAllTasks, taskActions } from '../status/remaining.ts';
+import { type Action, type NextStep, toStepNote, withoutDeferredSteps } from '../status/steps.ts';
 import type { OverviewData } from './frame.ts';
 import { buildSparseTable, formatOverviewHeadline, listUnreachableRegions } from './frame.ts';
 import type { StatusEntry } from './status-entries.ts';
@@ -25,11 +27,10 @@ export const formatStatusOverview = (overview: OverviewData, options: PrintOptio
     ...overview.datastores.map((status) => buildDatastoreStatusEntry(status, options)),
     ...overview.caches.map((cacheState) => buildCacheStatusEntry(cacheState, options)),
   ]);
-  const rows = entries.map(({ name, cells, steps: [step] }) => ({
-    ...cells,
-    NAME: name,
-    NEXT: step && ({ text: step.action, style: 'strong' } as const),
-  }));
+  const rows = entries.map((entry) => {
+    const text = findNextAction(entry);
+    return { ...entry.cells, NAME: entry.name, NEXT: text && ({ text, style: 'strong' } as const) };
+  });
   const statedCodes = unreachableRegions.map(toUnreachableCode);
   const listNotes = ({ notes, steps }: StatusEntry): readonly Note[] =>
     selectNotes(notes, [...statedCodes, ...steps.flatMap(({ code }) => code ?? [])]);
@@ -39,7 +40,7 @@ export const formatStatusOverview = (overview: OverviewData, options: PrintOptio
     (entry) => listNotes(entry).filter((note) => isCalm || isUrgent(note)),
     options,
   );
-  const stepLines = formatStepLines(entries, options);
+  const stepLines = [...formatStepLines(entries, options), ...formatTaskLines(entries, options)];
   return [
     formatOverviewHeadline(unreachableRegions),
     ...buildSparseTable(statusTitles, rows),
@@ -49,12 +50,24 @@ export const formatStatusOverview = (overview: OverviewData, options: PrintOptio
   ];
 };
 
+const findNextAction = ({ steps: [step], tasks: [task] }: StatusEntry): Action | undefined =>
+  task && !(step && isUrgent(step)) ? taskActions[task.kind] : step?.action;
+
+const formatTaskLines = (entries: readonly StatusEntry[], options: PrintOptions): readonly Line[] => [
+  ...describeRemainingTasks(
+    options.config,
+    entries.flatMap(({ tasks }) => tasks),
+  ).map((text) => formatStepLine(formatForTerminal(options, text))),
+  ...formatNotes(entries, ({ taskAlternatives = [] }) => taskAlternatives.map(toWarningNote), options),
+];
+
 /** Keeps each row's first step, and any critical ones. Reminders wait until no row has an urgent step. */
 const withChosenSteps = (entries: readonly StatusEntry[]): readonly StatusEntry[] => {
   const allSteps = entries.flatMap(({ steps }) => steps);
   const isCalm = !allSteps.some(isUrgent);
   return entries.map((entry) => ({
     ...entry,
+    ...(allSteps.some(defersAllTasks) && { tasks: [], taskAlternatives: [] }),
     steps: withoutDeferredSteps(entry.steps, allSteps)
       .filter((step) => isCalm || isUrgent(step))
       .filter((step, index) => index === 0 || isCritical(step)),

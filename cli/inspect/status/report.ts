@@ -1,6 +1,7 @@
-import type { Audience } from '../../../functions/contract/advice.ts';
+import type { Advice, Audience } from '../../../functions/contract/advice.ts';
 import { advice, gdf, print } from '../../../functions/contract/advice.ts';
 import { type Availability, isObserved } from '../../../functions/contract/availability.ts';
+import type { RemainingTask, RemainingTasks } from '../../../functions/contract/recovery.ts';
 import { listLaggingServices } from '../../../functions/paging/lead/groups.ts';
 import type { Headline, HeadlineInput } from '../../../functions/paging/lead/headline.ts';
 import { buildHeadline, getTimeoutCheck } from '../../../functions/paging/lead/headline.ts';
@@ -9,8 +10,10 @@ import {
   listRegionsWhereAll,
   listRegionsWithoutPath,
 } from '../../../functions/paging/lead/reachability.ts';
+import { describeRemainingTasks } from '../../../functions/paging/lead/remaining-tasks.ts';
+import { getHomeRegion } from '../../../functions/recovery/remaining.ts';
 import { isSplitFinding } from '../../../functions/restart/split-caches.ts';
-import type { PrintOptions } from '../../output/format-advice.ts';
+import { formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
 import { formatOwnNotes, isUrgent, type Note } from '../../output/notes.ts';
 import type { Line } from '../../output/text.ts';
 import { availabilityStyles, hang, indented } from '../../output/text.ts';
@@ -18,6 +21,7 @@ import { describePagerFailure, type PagerFailure, pagerTestHint } from '../readi
 import { listServiceNotes } from '../services/service-status.ts';
 import { buildUnreadNote, listClientNotes, listPathNotes } from './notes.ts';
 import { formatWritesLines, isStillWriting, type WritesNote } from './recent-writes.ts';
+import { defersOwnTasks } from './remaining.ts';
 import type { ServiceContext } from './service-steps.ts';
 import {
   adviseOnMissingPath,
@@ -38,10 +42,18 @@ export interface StatusReport {
   readonly notes: readonly Note[];
   /** In the order in which to take them. */
   readonly steps: readonly NextStep[];
+  /** What remains after a recovery. These tasks follow the steps, and never change the exit status. */
+  readonly tasks: readonly RemainingTask[];
+  /** What to do instead, under a condition that only the operator can check. */
+  readonly taskAlternatives?: readonly Advice[];
 }
 
 /** gdf's findings about the cache itself. `move` is the cutover that the next step proposes. */
-interface CacheFindings extends Pick<HeadlineInput, 'clients' | 'summary' | 'move'>, Omit<StatusReport, 'headline'> {}
+interface CacheFindings
+  extends Pick<HeadlineInput, 'clients' | 'summary' | 'move'>,
+    Omit<StatusReport, 'headline' | 'tasks'> {
+  readonly tasks?: RemainingTasks;
+}
 
 /**
  * Includes the ECS services, because an outage ends only when applications can write again. Problems with the cache
@@ -58,6 +70,10 @@ export const buildStatusReport = (
   const isWritable = clients.state === 'served';
   const ownSteps = withoutDeferredSteps(listSteps({ ...findings, move }, context, options.config));
   const steps = ownSteps.toSpliced(ownSteps.findLastIndex(isUrgent) + 1, 0, ...pagerFailures.map(toPagerStep));
+  const [tasks = [], taskAlternatives = []] = steps.some(defersOwnTasks)
+    ? [[]]
+    : [findings.tasks, findings.taskAlternatives];
+  const remaining = [...describeRemainingTasks(options.config, tasks), ...taskAlternatives];
   const actions = steps.flatMap((step) => formatStep(step, options));
   const input = {
     datastore: name,
@@ -65,6 +81,7 @@ export const buildStatusReport = (
     summary,
     move,
     actions,
+    remaining: remaining.length > 0 ? remaining.map((text) => formatForTerminal(options, text)) : undefined,
     hasReadAllProblems: true,
   };
   const notes = [
@@ -74,7 +91,7 @@ export const buildStatusReport = (
     ...(move ? listPathNotes({ cache, move, services, isWritable }) : []),
     ...listRegionsWhereAll(services, 'isSilent').map((region) => buildUnreadNote(region)),
   ];
-  return { headline: limitAllClear(buildHeadline(input, cache), notes), notes, steps };
+  return { headline: limitAllClear(buildHeadline(input, cache), notes), notes, steps, tasks, taskAlternatives };
 };
 
 /** These notes have no next step, but gdf cannot tell that they are harmless. */
@@ -138,9 +155,7 @@ export const findTimeoutStep = (clients: Pick<Availability, 'timeout'>): NextSte
 
 /** A standby Region normally has no path to the cache. That needs a check only while the cache is away from home. */
 const isAwayFromHome = ({ cache, services = [], inUse }: ServiceContext): boolean =>
-  'home' in cache
-    ? inUse !== cache.home
-    : inUse !== cache.preference.at(-1) && services.some(({ state }) => state !== 'unchanged');
+  inUse !== getHomeRegion(cache) && ('home' in cache || services.some(({ state }) => state !== 'unchanged'));
 
 /** Formats the first lines of the detailed view. Continuing writes contradict the verdict, so they precede the advice. */
 export const formatHeadline = (

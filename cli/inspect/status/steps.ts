@@ -9,7 +9,9 @@ import type { Note } from '../../output/notes.ts';
 export type Action =
   | 'acknowledge'
   | 'approve'
+  | 'back up'
   | 'check'
+  | 'clean up'
   | 'decide'
   | 'decline'
   | 'deploy'

@@ -1,11 +1,11 @@
 import { gdf } from '../../../functions/contract/advice.ts';
+import { buildCleanupCommand, formatQualifiedId } from '../../../functions/paging/pages/cleanup-command.ts';
 import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
 import { pluralise, toIsoString } from '../../../report/format.ts';
 import type { Session } from '../../aws/session.ts';
 import { findClusterView, findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
-import { buildCleanupCommand, formatQualifiedId } from '../../inspect/cache/cleanup-command.ts';
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
 import { formatForTerminal, formatRunbookReference, type PrintOptions } from '../../output/format-advice.ts';
 import { formatCompactTime, indented, type Line, table, warning } from '../../output/text.ts';

@@ -1,11 +1,13 @@
+import { gdf } from '../../../functions/contract/advice.ts';
 import { pluralise } from '../../../report/format.ts';
 import { mapThrottled } from '../../aws/concurrency.ts';
 import type { Session } from '../../aws/session.ts';
 import { createRestoreLister } from '../../inspect/cache/read-cache.ts';
 import { assertValidCredentials } from '../../output/failure.ts';
+import { formatForTerminal } from '../../output/format-advice.ts';
 import type { Prompter } from '../../output/prompts.ts';
 import { withInterruptWarning } from '../../output/terminal.ts';
-import type { Line } from '../../output/text.ts';
+import { indented, type Line } from '../../output/text.ts';
 import {
   describeChange,
   formatFailback,
@@ -59,7 +61,9 @@ export const cleanUp = async (
   const hasPlanned = count(plan, 'plan', 'planned') > 0;
   if (dryRun || count(plan, 'plan', 'planned', 'deleting') === 0) {
     const text = hasPlanned ? `Dry run: ${describeChange(plan, 'would')} Nothing changed.` : 'Nothing was deleted.';
-    return finish(plan, 'plan', [...planLines, '', { text, style: 'strong' }]);
+    const command = formatForTerminal(session, gdf(['cleanup', ...names].join(' ')));
+    const start = hasPlanned ? ['', 'To start the deletion:', indented(command)] : [];
+    return finish(plan, 'plan', [...planLines, ...start, '', { text, style: 'strong' }]);
   }
   prompter.printMessage(...planLines, '');
   if (hasPlanned) await prompter.confirm(describeChange(plan, 'will'), 'delete');

@@ -1,9 +1,9 @@
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { type Cluster, findBackedUpDatastore, listCacheClusters } from '../../../functions/contract/backup-clusters.ts';
 import type { Config } from '../../../functions/contract/config.ts';
+import { formatQualifiedId } from '../../../functions/paging/pages/cleanup-command.ts';
 import { resolveCache } from '../../config/datastores.ts';
 import { findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
-import { formatQualifiedId } from '../../inspect/cache/cleanup-command.ts';
 import { gdf } from '../../output/programs.ts';
 import { requireOneOf } from '../../output/require-one-of.ts';
 import { UsageError } from '../../output/usage-error.ts';

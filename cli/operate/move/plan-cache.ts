@@ -6,6 +6,7 @@ import { type Advice, advice, gdf } from '../../../functions/contract/advice.ts'
 import { mayHaveFixedHost } from '../../../functions/contract/fixed-host.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { newHostWarning } from '../../../functions/paging/lead/after-move.ts';
+import { buildCleanupCommand } from '../../../functions/paging/pages/cleanup-command.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import { formatDateTime } from '../../../functions/shared/time.ts';
@@ -13,7 +14,6 @@ import { getTargetHost } from '../../../functions/state/published-parameter.ts';
 import type { Session } from '../../aws/session.ts';
 import { findCacheOutage } from '../../inspect/cache/cache-clients.ts';
 import { findClusterView, findCurrentCluster, listObservedClusters } from '../../inspect/cache/cache-clusters.ts';
-import { buildCleanupCommand } from '../../inspect/cache/cleanup-command.ts';
 import { listRegionBackups } from '../../inspect/cache/list-stored-backups.ts';
 import { type CacheState, findActiveParameter, readCache } from '../../inspect/cache/read-cache.ts';
 import { followRun } from '../../runs/follow-run.ts';

@@ -4,10 +4,10 @@ import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { getKindTraits } from '../../../functions/contract/kinds.ts';
+import { buildCleanupCommand } from '../../../functions/paging/pages/cleanup-command.ts';
 import { getFirstCluster } from '../../../functions/state/published-cluster.ts';
 import { isCacheWritable } from '../../inspect/cache/cache-clients.ts';
 import { findClusterView } from '../../inspect/cache/cache-clusters.ts';
-import { buildCleanupCommand } from '../../inspect/cache/cleanup-command.ts';
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
 import type { Move, SuggestedCommand } from './move.ts';
 

@@ -13,6 +13,7 @@ import { acceptCaveat, describeIsolation, entersIsolatedNetwork } from '../../..
 import { emptyOrigin } from '../../../functions/contract/lineage.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import type { RestoreReport } from '../../../functions/contract/restore.ts';
+import { buildCleanupCommand } from '../../../functions/paging/pages/cleanup-command.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { isBlocking } from '../../../functions/problems/problem.ts';
 import { hasStaleDnsClients } from '../../../functions/publication/dns-advice.ts';
@@ -24,7 +25,6 @@ import { formatTime } from '../../../functions/shared/time.ts';
 import { findHighestEpochValue } from '../../../functions/state/published-parameter.ts';
 import { evaluateActiveCluster, isCacheWritable, listCacheDifferences } from '../../inspect/cache/cache-clients.ts';
 import { findClusterView, findCurrentCluster, listObservedClusters } from '../../inspect/cache/cache-clusters.ts';
-import { buildCleanupCommand } from '../../inspect/cache/cleanup-command.ts';
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
 import { buildMoveCommands, type Move, type MoveResult, type SuggestedCommand, toBlockedMove } from './move.ts';
 import { findOriginalToDelete, originalIdNotes } from './original-id.ts';

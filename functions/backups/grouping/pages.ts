@@ -124,6 +124,7 @@ export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly Compl
       advice`Keys are not copied from the old clusters in ${localRegion}. To see whether they are still in use, run: ${gdf('cleanup --dry-run')}`,
     ],
     opensIncident: true,
+    resolvedBy: 'cutover',
     occasion: buildScopedKey(pair, moves[0]?.missedAt),
   };
 };

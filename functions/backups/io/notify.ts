@@ -4,6 +4,7 @@ import type { Config } from '../../contract/config.ts';
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Outage } from '../../contract/journal.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
+import type { RemainingTasks } from '../../contract/recovery.ts';
 import type { Region } from '../../contract/region.ts';
 import { sharesIncidents } from '../../contract/shared-incidents.ts';
 import { listOpenIncidents } from '../../paging/incidents.ts';
@@ -11,6 +12,7 @@ import { pageOnce } from '../../paging/io/notify.ts';
 import { recordOutagePage } from '../../paging/outage-log.ts';
 import type { SharedIncidents } from '../../paging/shared-incidents.ts';
 import type { CacheCheck, CallResult } from '../../ports.ts';
+import type { RecoveryCheck } from '../../recovery/plan-pages.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { updateClusterRecord } from '../../state/io/cluster-record.ts';
@@ -40,6 +42,7 @@ import { countKeysWithoutWriting, countSourceAndTargetKeys } from './count-keys.
 import { checkForFinishedRestore } from './finished-restore.ts';
 import type { OutageMemory } from './outage-memory.ts';
 import { readBackups } from './read-backups.ts';
+import { readRemaining } from './read-remaining.ts';
 import { readLastCheck, toClusterRecordKey } from './records.ts';
 import { readRunningOrStoppedRestore } from './runs.ts';
 
@@ -54,6 +57,8 @@ export interface WatchedCache extends LocalCache {
   readonly sharedIncidents?: SharedIncidents | undefined;
   /** Collects the pass's report for the record of incidents. */
   readonly checks?: Map<string, CacheCheck> | undefined;
+  /** Collects the remaining tasks that this Region has paged and is going to track. */
+  readonly remaining?: Map<string, RecoveryCheck> | undefined;
 }
 
 type CheckResult = Pick<ObservedCacheOutage, 'availability' | 'inUse' | 'hasUnconfirmed'>;
@@ -144,7 +149,10 @@ const pageOutage = async (
     const backup = page?.topic === 'over' ? undefined : readLatestGoodBackup(ports, { ...facts, movedAt });
     return { ...(await readClusters(ports, { ...facts, backup })), backup: await backup };
   };
-  const options = page && (await readOptions());
+  const [options, tasks] = await Promise.all([
+    page && readOptions(),
+    page?.topic === 'over' && !facts.run ? readTasks(ports, facts) : undefined,
+  ]);
   const buildPage = page?.topic === 'over' ? buildCacheRecoveredPage : buildCacheDownPage;
   // Without the journal, only an incident with the usual dedup key is certain to be resolved.
   const mayContinue = sharesIncidents(facts.config) && !memory?.getFailure(name) && !page?.opensNewIncident;
@@ -159,7 +167,7 @@ const pageOutage = async (
         ...page,
         page: (outage) => {
           const draft = {
-            ...buildPage({ ...facts, ...options, outage, expectedLossKey, escalation }),
+            ...buildPage({ ...facts, ...options, outage, expectedLossKey, escalation, tasks }),
             ...(isQuiet && { opensIncident: false }),
           };
           return memory?.getFailure(name) ? withJournalFailure(draft, facts) : draft;
@@ -176,7 +184,15 @@ const pageOutage = async (
     if (isDeferred) return;
   }
   await send?.({ isQuiet: false });
+  if (tasks?.length && localRegion !== facts.cache.home) facts.remaining?.set(name, { tasks, isPaged: true });
 };
+
+/** Never rejects. */
+const readTasks = (ports: WatchPorts, { config, localRegion, name }: WatchedCache): Promise<RemainingTasks> =>
+  Promise.race([
+    readRemaining(ports, { config, region: localRegion }, name).catch(() => undefined),
+    ports.clock.sleep(maxReadMs).then(() => undefined),
+  ]);
 
 /**
  * Handles a Region that has neither a parameter nor a recorded value, and so cannot attempt a write. If the other

@@ -30,7 +30,7 @@ import { pageKeyLoss, watchClusters } from './watch-contents.ts';
  */
 export const watchCache = async (
   ports: WatchPorts,
-  { config, batch, memory, sharedIncidents, checks, ...cacheEntry }: Omit<WatchedCache, 'startedAt'>,
+  { config, batch, memory, sharedIncidents, checks, remaining, ...cacheEntry }: Omit<WatchedCache, 'startedAt'>,
 ): Promise<PassPlan['outcome']> => {
   const startedAt = ports.clock.now().getTime();
   const observation = await observe(ports, cacheEntry);
@@ -50,7 +50,7 @@ export const watchCache = async (
   await notify(
     ports,
     { ...pass, ...plan, dnsSync, config },
-    { ...cacheEntry, config, cache, batch, memory, sharedIncidents, checks, startedAt },
+    { ...cacheEntry, config, cache, batch, memory, sharedIncidents, checks, remaining, startedAt },
   );
   // This comes after the pages, so that a rejected write cannot hide an outage.
   if (confirmed && observation.copies.isOutOfSync && !parameterPlan.write)

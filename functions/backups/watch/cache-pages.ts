@@ -67,7 +67,11 @@ export const buildCacheMovedPage = ({
       : [],
   // Applications in this Region may now be unable to write, and no check would detect that.
   ...(missedAt &&
-    !hasDeclaredPath(cache, { from: localRegion, to: published }) && { opensIncident: true, occasion: missedAt }),
+    !hasDeclaredPath(cache, { from: localRegion, to: published }) && {
+      opensIncident: true,
+      occasion: missedAt,
+      resolvedBy: 'cutover',
+    }),
   resolvesKeys: [...new Set<AlertKey>(['ALARM', ...open])],
 });
 

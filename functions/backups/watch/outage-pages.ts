@@ -131,7 +131,9 @@ export const getCacheOutageStep = (outageState: ObservedCacheOutage): CacheStep 
   });
 };
 
-export const buildCacheRecoveredPage = (outageState: ObservedCacheOutage): Page => {
+type EndedOutage = ObservedCacheOutage & Pick<Page, 'tasks'>;
+
+export const buildCacheRecoveredPage = (outageState: EndedOutage): Page => {
   const { name, cache, localRegion, inUse, outage, unused, run } = outageState;
   const restoreTarget = getRestoreTarget(outageState);
   const formatLocation = (cluster: Cluster): string =>
@@ -158,8 +160,8 @@ export const buildCacheRecoveredPage = (outageState: ObservedCacheOutage): Page 
   };
 };
 
-const getVerdictAfterOutage = (outageState: ObservedCacheOutage): Pick<Page, 'clients' | 'action'> => {
-  const { name, cache, localRegion, availability, hasUnconfirmed, unused, run } = outageState;
+const getVerdictAfterOutage = (outageState: EndedOutage): Pick<Page, 'clients' | 'action' | 'tasks'> => {
+  const { name, cache, localRegion, availability, hasUnconfirmed, unused, run, tasks } = outageState;
   const { detail, dns, isAuthRejected } = availability;
   if (isAuthRejected)
     return {
@@ -172,9 +174,10 @@ const getVerdictAfterOutage = (outageState: ObservedCacheOutage): Pick<Page, 'cl
       action: advice`Check where the parameters point: ${gdfCommand('status', name)}.`,
     };
   const restoreTarget = getRestoreTarget(outageState).region;
-  const isBlocked = !run && (isUsableStatus(unused?.status) || !cache.restore[restoreTarget]);
+  const isBlocked = !run && !tasks?.length && (isUsableStatus(unused?.status) || !cache.restore[restoreTarget]);
   return {
     clients: { state: 'served', detail, writer: availability.writer, dns },
+    tasks,
     action:
       getDnsAction(dns) ??
       (isBlocked

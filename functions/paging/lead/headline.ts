@@ -29,6 +29,8 @@ export interface HeadlineInput
   readonly clients: AvailabilityVerdict;
   /** Sorted by urgency, most urgent first. */
   readonly actions?: readonly Advice[];
+  /** The tasks that remain after a recovery. Undefined if they are unknown. */
+  readonly remaining?: readonly Advice[] | undefined;
   /**
    * Set by `gdf status`, which reads the problems of every function in every Region. A page covers only its sender's
    * problems.
@@ -62,9 +64,10 @@ export interface Headline {
  *
  * 1. "Clients can write" requires that every configured client group was checked.
  * 2. "Nothing to do" also requires that all problems were read.
+ * 3. "No action is needed" requires that the list of remaining tasks is known to be empty.
  */
 export const buildHeadline = (input: HeadlineInput, cache: Cache | undefined): Headline => {
-  const { datastore: name = '', summary, move, outage, gameDay, requests = [] } = input;
+  const { datastore: name = '', summary, move, outage, gameDay, requests = [], remaining } = input;
   const clients = isStillPaused(input) ? pausedByGameDay : input.clients;
   const groups = listClientGroups(clients, cache);
   const state = getOverallState(clients, groups);
@@ -85,7 +88,10 @@ export const buildHeadline = (input: HeadlineInput, cache: Cache | undefined): H
     cache,
     check: getManualCheck(input, { cache, unused: serviceWarningText, path: pathWarningText }),
   });
-  const [nextAction, ...moreActions] = tasks.urgent.length > 0 ? tasks.urgent : tasks.later;
+  const [nextAction, ...moreActions] = [
+    ...(tasks.urgent.length > 0 ? tasks.urgent : tasks.later),
+    ...(remaining ?? []),
+  ];
   // gdf does not check clients for a cache that is only a backup copy of a datastore.
   const isIdle =
     nextAction === undefined && input.hasReadAllProblems === true && (state === 'served' || !isObserved(clients));
@@ -95,7 +101,7 @@ export const buildHeadline = (input: HeadlineInput, cache: Cache | undefined): H
     clients,
     line: buildFirstLine(firstLine),
     caveats: listClientCaveats(firstLine),
-    action: nextAction ?? (isIdle ? nothingToDo : buildNoActionAdvice(name)),
+    action: nextAction ?? (isIdle ? nothingToDo : buildNoActionAdvice(name, remaining !== undefined)),
     isIdle,
     moreActions,
     warnings: [
@@ -197,5 +203,7 @@ const buildWritesHint = (name: string): Advice =>
 
 export const nothingToDo = 'Nothing to do.';
 
-const buildNoActionAdvice = (name: string): Advice =>
-  advice`No action is needed. To check for other problems, run: ${gdfCommand('status', name)}`;
+const buildNoActionAdvice = (name: string, hasCheckedTasks: boolean): Advice =>
+  hasCheckedTasks
+    ? advice`No action is needed. To check for other problems, run: ${gdfCommand('status', name)}`
+    : advice`This page requires no action. To see whether anything else does, run: ${gdfCommand('status', name)}`;

@@ -10,6 +10,7 @@ import { formatDenialLines } from '../../shared/denial.ts';
 import { formatPasswordCopyHints } from '../../shared/password-copy.ts';
 import type { Cache } from '../lead/groups.ts';
 import { buildHeadline, isStillPaused } from '../lead/headline.ts';
+import { describeRemainingTasks } from '../lead/remaining-tasks.ts';
 import { addMinReplicasAdvice, listMinReplicasCommands } from '../lead/too-few-replicas.ts';
 
 export type Caches = Pick<Config, 'name' | 'account' | 'datastores' | 'backups'>;
@@ -33,7 +34,11 @@ export interface ComposedPage extends Page {
 export const composePage = (page: Page, config: Caches): ComposedPage => {
   const { kind, datastore, region, runbookSections, details = [], commands = [] } = page;
   const [, cache] = listConfiguredCaches(config).find(([name]) => name === datastore) ?? [];
-  const headline = buildHeadline({ ...page, actions: page.action === undefined ? [] : [page.action] }, cache);
+  const remaining = page.tasks && describeRemainingTasks(config, page.tasks);
+  const headline = buildHeadline(
+    { ...page, actions: page.action === undefined ? [] : [page.action], remaining },
+    cache,
+  );
   const { clients, line, caveats, action } = headline;
   const { refusal = isObserved(clients) ? clients.refusal : undefined } = page;
   const lacksReplicas = kind !== 'over' && refusal === 'NOREPLICAS';

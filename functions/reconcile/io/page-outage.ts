@@ -1,5 +1,6 @@
 import type { DnsClients } from '../../contract/dns-clients.ts';
 import type { Page } from '../../contract/page.ts';
+import type { RemainingTasks } from '../../contract/recovery.ts';
 import { listOpenIncidents, toDedupKey } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { findOpeningError, isEndPending, wasEndPaged } from '../../paging/outage-log.ts';
@@ -19,6 +20,8 @@ export interface OutageStatus {
   readonly isEndPending: boolean;
   /** When the end of the outage was paged, if that was within the last few minutes. */
   readonly endPagedAt: string | undefined;
+  /** The remaining tasks, if this pass has paged them. */
+  readonly pagedTasks?: RemainingTasks;
 }
 
 /**
@@ -53,6 +56,7 @@ export const pageOutage = async (
     since: outage.downSince === undefined || findOpeningError(outage) !== undefined ? undefined : outage.since,
     isEndPending: isEndPending(outage, now),
     endPagedAt: isSent && duePage.topic === 'over' ? new Date(now).toISOString() : status.endPagedAt,
+    pagedTasks: isSent ? duePage.page.tasks : undefined,
   };
 };
 

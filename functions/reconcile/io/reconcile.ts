@@ -18,6 +18,7 @@ import { getIntentProgress } from '../pass-state.ts';
 import { planReconcile } from '../plan.ts';
 import { listPassProblems } from '../problems.ts';
 import { isPromotionComplete } from '../promotion-complete.ts';
+import { checkRecovery } from '../remaining.ts';
 import { withSuccessor } from '../replaced.ts';
 import { planRetrigger } from '../retrigger.ts';
 import { toAutomationOffProblem, toFailureProblem, toHoldProblem, toNoticeProblem } from '../unresolved.ts';
@@ -183,6 +184,8 @@ const sendPages = async (ports: ReconcilePorts, pass: Pass, appliedPass: Applied
   const { observation, assessment } = appliedPass;
   const isAvailable = assessment.health.availability.state === 'served';
   findings?.checks.set(pass.name, { isAvailable, outage: observation.incident.outage });
+  const recovery = checkRecovery(appliedPass, outage.pagedTasks);
+  if (recovery) findings?.remaining.set(pass.name, recovery);
   const publication = new Date(observation.readAt).toISOString();
   if (isPromotionComplete(appliedPass))
     findings?.recoveries.push({ cache: pass.name, observe: () => ({ publication }) });

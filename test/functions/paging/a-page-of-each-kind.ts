@@ -27,6 +27,7 @@ import { buildRunFailurePage } from '../../../functions/paging/pages/run-failed.
 import { buildRunOutcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { buildTestPage } from '../../../functions/paging/pages/test-page.ts';
 import { buildReconcileFailingPage, buildUnavailablePage } from '../../../functions/paging/pages/unavailable.ts';
+import { buildRecoveryPage } from '../../../functions/recovery/pages.ts';
 import { getRemedy } from '../../../functions/shared/errors.ts';
 import { aGameDay } from '../../report/a-game-day.ts';
 import { configOf } from '../../simulation/assembly/shapes.ts';
@@ -145,6 +146,14 @@ export const buildResolvedDifferencesPage = buildProblemsResolvedPage({
 });
 
 /** Pages of every kind, as the functions send them. */
+const recoverySettings = { config: { backups: { catalog: cache } }, region: west };
+const tasks = [
+  { kind: 'failback', name: 'sessions', to: east },
+  { kind: 'backup', name: 'catalog' },
+  { kind: 'failback', name: 'catalog', to: east },
+  { kind: 'cleanup', name: 'catalog', clusters: [{ region: east, id: 'catalog-use1' }] },
+] as const;
+
 export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page>>>> = {
   began: {
     'the start of an outage': withIncidentKeys(
@@ -347,7 +356,16 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
       shardCount: 1,
     }),
   },
+  remaining: {
+    'the remaining tasks': buildRecoveryPage(recoverySettings, { kind: 'list', names: ['catalog', 'sessions'], tasks }),
+    'their reminder': buildRecoveryPage(recoverySettings, { kind: 'reminder', names: ['catalog', 'sessions'], tasks }),
+  },
   over: {
+    'a complete recovery': buildRecoveryPage(recoverySettings, {
+      kind: 'complete',
+      names: ['catalog', 'sessions'],
+      tasks: [],
+    }),
     'a resolved outage': withIncidentKeys(
       'over',
       buildOutageEndedPage({ ...inOutage, availability: served, until: instant(now) }),

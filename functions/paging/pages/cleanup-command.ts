@@ -1,10 +1,17 @@
-import { type Advice, gdf } from '../../../functions/contract/advice.ts';
-import { type Cluster, listCacheClusters } from '../../../functions/contract/backup-clusters.ts';
-import type { Config } from '../../../functions/contract/config.ts';
+import { type Advice, gdf } from '../../contract/advice.ts';
+import { type Cluster, listCacheClusters } from '../../contract/backup-clusters.ts';
+import type { Config } from '../../contract/config.ts';
+import { toGdfArguments } from './gdf-command.ts';
 
 /** Builds the `gdf cleanup` command that names these clusters. Pure. */
-export const buildCleanupCommand = (config: Pick<Config, 'backups'>, clusters: readonly Cluster[]): Advice =>
-  gdf(['cleanup', ...clusters.map((cluster) => formatClusterArgument(config, cluster))].join(' '));
+export const buildCleanupCommand = (
+  config: Pick<Config, 'backups'>,
+  clusters: readonly Cluster[],
+  options: { readonly dryRun?: true } = {},
+): Advice => {
+  const ids = clusters.map((cluster) => formatClusterArgument(config, cluster));
+  return gdf(['cleanup', ...ids, ...toGdfArguments(options)].join(' '));
+};
 
 /** Adds the Region if the ID alone would mean a cache, or a cluster in another Region too. */
 const formatClusterArgument = ({ backups = {} }: Pick<Config, 'backups'>, cluster: Cluster): string => {

@@ -1,0 +1,50 @@
+import { isClusterIdFree } from '../../../functions/backups/advice/restore-targets.ts';
+import { isUsableStatus } from '../../../functions/backups/catalog.ts';
+import { getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
+import { type Advice, advice } from '../../../functions/contract/advice.ts';
+import type { RemainingTask } from '../../../functions/contract/recovery.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { hasDeclaredPath } from '../../../functions/placement/network-path.ts';
+import { listRemaining } from '../../../functions/recovery/remaining.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { findCacheOutage, findOpenKeyLoss, isCacheWritable } from './cache-clients.ts';
+import { listObservedClusters } from './cache-clusters.ts';
+import { type CacheState, findActiveParameter, findActiveRegionName, listUnreadableRegions } from './read-cache.ts';
+
+/** What remains after the recovery of a cache under `backups`. Every function in this file is pure. */
+
+/** Also empty if the tasks are unknown, because the cache then has a step or a note of its own. */
+export const listCacheTasks = (cacheState: CacheState): readonly RemainingTask[] => {
+  const { name, cache, regions, run, lastGoodBackup, suspectReason, now } = cacheState;
+  const isRead = listUnreadableRegions(regions).length === 0;
+  const tasks = listRemaining({
+    name,
+    cache,
+    parameter: findActiveParameter(regions),
+    clusters: listObservedClusters(cacheState),
+    lastGoodBackup,
+    isDataSuspect: suspectReason !== undefined || findOpenKeyLoss(cacheState) !== undefined,
+    isSettled: isRead && !run && !findCacheOutage(cacheState) && isCacheWritable(cacheState),
+    now: now.getTime(),
+  });
+  return tasks ?? [];
+};
+
+/**
+ * No check can detect that an application cannot reach its cache. Such an application has not written to the recovery
+ * Region, so its old cluster may have the latest data.
+ */
+export const adviseOnStrandedClients = (cacheState: CacheState, tasks: readonly RemainingTask[]): readonly Advice[] => {
+  const { name, cache, regions } = cacheState;
+  const { home } = cache;
+  const inUse = findActiveRegionName(regions) ?? home;
+  if (tasks.length === 0 || hasDeclaredPath(cache, { from: home, to: inUse })) return [];
+  const homeClusters = listObservedClusters(cacheState).filter(({ region }) => region === home);
+  const oldClusters = homeClusters.filter(({ view }) => isUsableStatus(valueOrUndefined(view)?.status));
+  return oldClusters.map((cluster) => {
+    // If both IDs are taken, either cluster may have the later data, and a run would not choose between them.
+    const clusterId = homeClusters.some(isClusterIdFree) ? undefined : getIdIfAmbiguous(cache, cluster);
+    const command = gdfCommand('restore', name, { existing: true, region: home, clusterId, dryRun: true });
+    return advice`If your application cannot reach ${inUse}, check what ${oldClusters.length > 1 ? cluster.id : 'the cluster'} in ${home} still contains: ${command}`;
+  });
+};

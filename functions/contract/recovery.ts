@@ -1,0 +1,33 @@
+import * as z from 'zod';
+import { Cluster } from './backup-clusters.ts';
+import { Instant, Region } from './region.ts';
+
+/** A task that remains after a recovery. `name` is a datastore or a cache. */
+export const RemainingTask = z.discriminatedUnion('kind', [
+  /** A scheduled backup is missing. */
+  z.object({ kind: z.literal('backup'), name: z.string() }),
+  /** Clients are away from home, but these clusters have all the IDs there. */
+  z.object({ kind: z.literal('freeId'), name: z.string(), clusters: z.array(Cluster).readonly() }),
+  /** Clients are away from their home Region, `to`. */
+  z.object({ kind: z.literal('failback'), name: z.string(), to: Region }),
+  /** A failover has ended in the configured home. Nothing enforces that setting, so `to` may be the real one. */
+  z.object({ kind: z.literal('reverse'), name: z.string(), to: Region }),
+  /** These clusters are billed, but the parameter does not point to them. */
+  z.object({ kind: z.literal('cleanup'), name: z.string(), clusters: z.array(Cluster).readonly() }),
+]);
+export type RemainingTask = z.infer<typeof RemainingTask>;
+
+/** Undefined if the tasks are unknown or must wait, such as during an outage or a run. That is not an empty list. */
+export type RemainingTasks = readonly RemainingTask[] | undefined;
+
+/** A datastore or cache whose recovery this Region is tracking. */
+export const TrackedRecovery = z.object({
+  name: z.string(),
+  /** Entries with the same time share their pages. */
+  since: Instant,
+  /** The last page that has listed its tasks. */
+  paged: z.enum(['list', 'reminder']).optional(),
+  /** As of the last check. A later release may store other kinds. */
+  tasks: z.array(RemainingTask).readonly().optional().catch(undefined),
+});
+export type TrackedRecovery = z.infer<typeof TrackedRecovery>;

@@ -1,0 +1,33 @@
+import { type Advice, advice, gdf } from '../../contract/advice.ts';
+import type { Config } from '../../contract/config.ts';
+import type { RemainingTask } from '../../contract/recovery.ts';
+import { buildCleanupCommand } from '../pages/cleanup-command.ts';
+import { gdfMoveCommand } from '../pages/gdf-command.ts';
+
+/**
+ * Words the tasks that remain after a recovery, for pages and `gdf status`. Caches share one line for each kind of
+ * task. A move or a deletion can lose data, so its line gives the dry run, which checks that and prints the next
+ * command. Pure.
+ */
+export const describeRemainingTasks = (
+  config: Pick<Config, 'backups'>,
+  tasks: readonly RemainingTask[],
+): readonly Advice[] =>
+  order.flatMap((kind) => {
+    const ofKind = tasks.filter((task) => task.kind === kind).toSorted((a, b) => a.name.localeCompare(b.name));
+    return [...Map.groupBy(ofKind, (task) => ('to' in task ? task.to : ''))].map(([region, group]) => {
+      const names = group.map(({ name }) => name);
+      const clusters = group.flatMap((task) => ('clusters' in task ? task.clusters : []));
+      const cleanup = buildCleanupCommand(config, clusters, { dryRun: true });
+      const move = gdfMoveCommand(names, { region, dryRun: true });
+      return {
+        backup: advice`A scheduled backup has failed or is late. Check the data, and then take one: ${gdf(`backup ${names.join(' ')}`)}`,
+        freeId: advice`A failback needs a free cluster ID in the home Region. To preview the deletion of an old cluster: ${cleanup}`,
+        failback: advice`To preview a failback to the home Region: ${move}`,
+        reverse: advice`The last failover was from ${region}. If that is the usual primary Region, preview a failback: ${move}`,
+        cleanup: advice`You are still charged for ${clusters.length > 1 ? 'inactive clusters. To preview their' : 'an inactive cluster. To preview its'} deletion: ${cleanup}`,
+      }[kind];
+    });
+  });
+
+const order: readonly RemainingTask['kind'][] = ['backup', 'freeId', 'failback', 'reverse', 'cleanup'];

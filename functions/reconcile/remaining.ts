@@ -1,0 +1,37 @@
+import type { RemainingTasks } from '../contract/recovery.ts';
+import type { Region } from '../contract/region.ts';
+import type { RecoveryCheck } from '../recovery/plan-pages.ts';
+import { getHomeRegion, listRemaining } from '../recovery/remaining.ts';
+import { getHighestEpochParameter } from '../state/published-parameter.ts';
+import type { PlannedPass } from './pass.ts';
+
+/** Lists what remains after a failover. `replaced` is a Region that has not rejoined yet. */
+export const listPassTasks = (
+  { observation, assessment, action, isLocked }: PlannedPass,
+  replaced: Region | undefined,
+): RemainingTasks =>
+  listRemaining({
+    ...observation,
+    parameter: getHighestEpochParameter(observation),
+    journals: new Map([[observation.localRegion, observation.incident]]),
+    down: replaced === undefined ? [] : [replaced],
+    isSettled: action.kind === 'settled' && assessment.health.availability.state === 'served' && !isLocked,
+    now: observation.readAt,
+  });
+
+/**
+ * Returns what the pass reports for the pages about the remaining tasks. The Region that was promoted sends them, also
+ * after the failback. Undefined if this Region has never taken over. `pagedTasks` are those of a page that it has sent.
+ */
+export const checkRecovery = (pass: PlannedPass, pagedTasks: RemainingTasks): RecoveryCheck | undefined => {
+  const { localRegion, datastore, incident } = pass.observation;
+  if (!incident.intent || incident.intent.kind === 'first') return undefined;
+  const tasks = pagedTasks ?? listPassTasks(pass, incident.outage?.replaced);
+  const primary = getHighestEpochParameter(pass.observation)?.primaryRegion;
+  const isAway = pass.action.kind === 'settled' && primary !== getHomeRegion(datastore);
+  return {
+    tasks,
+    isPaged: Boolean(pagedTasks?.length),
+    isElsewhere: isAway && (primary !== localRegion || tasks?.length === 0),
+  };
+};

@@ -1,0 +1,50 @@
+import { advice, gdf } from '../contract/advice.ts';
+import type { Config } from '../contract/config.ts';
+import type { Page } from '../contract/page.ts';
+import type { Region } from '../contract/region.ts';
+import type { DueRecoveryPage } from './plan-pages.ts';
+
+interface Sender {
+  readonly config: Pick<Config, 'backups'>;
+  readonly region: Region;
+}
+
+/** The list of remaining tasks, its reminder, or the page that says that none is left. None opens an incident. Pure. */
+export const buildRecoveryPage = ({ config, region }: Sender, { kind, names, tasks }: DueRecoveryPage): Page => {
+  const page = {
+    datastore: undefined,
+    caches: names,
+    region,
+    clients: { state: 'unchecked' },
+    runbookSections: ['Finish a recovery'],
+  } as const;
+  if (kind !== 'complete')
+    return {
+      ...page,
+      kind: 'remaining',
+      headline: kind === 'list' ? 'finish the recovery' : 'finish the recovery (last reminder)',
+      summary: `These tasks remain for ${names.join(', ')}. None of them happens automatically.`,
+      tasks,
+      facts: [
+        advice`For the current list, run: ${gdf('status')}`,
+        kind === 'list'
+          ? 'You will get one reminder in about 12 hours, and a last page when no task remains.'
+          : 'To leave things as they are, do nothing. You will not be reminded again.',
+      ],
+    };
+  const backedUp = names.filter((name) => Object.hasOwn({ ...config.backups }, name));
+  return {
+    ...page,
+    kind: 'over',
+    headline: 'the recovery is complete',
+    summary: `The recovery is complete: ${names.join(', ')} ${names.length > 1 ? 'are in their' : 'is in its'} home Region.`,
+    action: advice`To check for other problems, run: ${gdf('status')}`,
+    facts:
+      backedUp.length === 0
+        ? []
+        : [
+            `${backedUp.join(', ')} ${backedUp.length > 1 ? 'each have' : 'has'} a current backup, and no inactive cluster.`,
+            'AWS bills you for any final snapshots, named final-*, until you delete them.',
+          ],
+  };
+};

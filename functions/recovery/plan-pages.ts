@@ -1,0 +1,84 @@
+import type { RemainingTask, RemainingTasks, TrackedRecovery } from '../contract/recovery.ts';
+import { hourMs, minuteMs } from '../shared/time.ts';
+
+/*
+ * Decides when the remaining tasks are paged. Everything here is pure.
+ *
+ * Invariant: each datastore or cache causes at most one list and one reminder in a recovery. The last page is sent only
+ * if the tasks were paged, and names only those whose lists are known to be empty.
+ */
+
+/** What a pass has found for one datastore or cache. */
+export interface RecoveryCheck {
+  readonly tasks: RemainingTasks;
+  /** The pass has sent a page with these tasks. */
+  readonly isPaged?: boolean;
+  /** The primary is away from home, but by choice or under another Region's watch. */
+  readonly isElsewhere?: boolean;
+}
+
+export interface DueRecoveryPage {
+  readonly kind: 'list' | 'reminder' | 'complete';
+  readonly names: readonly string[];
+  readonly tasks: readonly RemainingTask[];
+}
+
+/** Long enough for the services to restart after a cutover, and for the other caches to join the list. */
+const listDelayMs = 10 * minuteMs;
+const reminderDelayMs = 12 * hourMs;
+/** A later recovery has its own pages, so that a cache that is staying away does not hold them back. */
+const joinWithinMs = hourMs;
+
+interface Pass {
+  readonly checks: ReadonlyMap<string, RecoveryCheck>;
+  readonly now: Date;
+}
+
+/** Returns the pages that are due, and the entries to store once they have been sent. */
+export const planRecoveryPages = (
+  stored: readonly TrackedRecovery[],
+  pass: Pass,
+): { readonly entries: readonly TrackedRecovery[]; readonly pages: readonly DueRecoveryPage[] } => {
+  const recoveries = [...Map.groupBy(applyChecks(stored, pass), ({ since }) => since)].map(([since, entries]) =>
+    planRecovery(entries, pass.now.getTime() - Date.parse(since)),
+  );
+  return {
+    entries: recoveries.flatMap(({ entries }) => entries),
+    pages: recoveries.flatMap(({ page }) => page ?? []),
+  };
+};
+
+const applyChecks = (stored: readonly TrackedRecovery[], { checks, now }: Pass): readonly TrackedRecovery[] => {
+  const since = stored.find((entry) => now.getTime() - Date.parse(entry.since) < joinWithinMs)?.since;
+  const entries = new Map(stored.map((entry) => [entry.name, entry]));
+  for (const [name, { tasks, isPaged, isElsewhere }] of checks) {
+    const previous = entries.get(name);
+    // An entry that was done only waits for the others. Anything that happens to it later is a new recovery.
+    const continues = previous?.tasks?.length !== 0 || tasks?.length === 0;
+    // A missed backup alone is no recovery. The failed run or `backup-age` reports it.
+    const begins = tasks?.some(({ kind }) => kind !== 'reverse' && (isPaged || kind !== 'backup'));
+    const first: TrackedRecovery | undefined = begins ? { name, since: since ?? now.toISOString() } : undefined;
+    const entry = (continues ? previous : undefined) ?? first;
+    if (!entry || isElsewhere) entries.delete(name);
+    else entries.set(name, { ...entry, paged: entry.paged ?? (isPaged ? 'list' : undefined), tasks });
+  }
+  return [...entries.values()].toSorted((a, b) => a.name.localeCompare(b.name));
+};
+
+const planRecovery = (
+  entries: readonly TrackedRecovery[],
+  ageMs: number,
+): { readonly entries: readonly TrackedRecovery[]; readonly page?: DueRecoveryPage | undefined } => {
+  if (entries.some(({ tasks }) => !tasks)) return { entries };
+  const tasks = entries.flatMap((entry) => entry.tasks ?? []);
+  if (tasks.length === 0) {
+    const page = { kind: 'complete', names: entries.map(({ name }) => name), tasks } as const;
+    return { entries: [], page: entries.some(({ paged }) => paged) ? page : undefined };
+  }
+  const open = entries.filter((entry) => entry.tasks?.length);
+  const kind = ageMs >= reminderDelayMs ? 'reminder' : 'list';
+  const isDue = ageMs >= listDelayMs && open.some(({ paged }) => (kind === 'list' ? !paged : paged !== kind));
+  if (!isDue) return { entries };
+  const page = { kind, names: open.map(({ name }) => name), tasks } as const;
+  return { entries: entries.map((entry) => ({ ...entry, paged: kind })), page };
+};
