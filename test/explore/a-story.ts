@@ -36,7 +36,7 @@ export const story = ({ down, ...more }: StoryOverrides): Story => {
   const isDown = (at: number) => down !== undefined && at >= 5 * minute && at < 20 * minute;
   return {
     ...{ name: 'sessions', isCache: false, regions, policy: { persistence: 20, lossLimit: 30, approval: 900 } },
-    ...{ beganAt: 0, healedAt: 20 * minute, endedAt: 30 * minute, events: [fault], problems: [] },
+    ...{ home: east, beganAt: 0, healedAt: 20 * minute, endedAt: 30 * minute, events: [fault], problems: [] },
     ...{
       ...{ isCopy: false, members: [], restored: [], tasks: [], attempts: [], deletions: [] },
       ...{ publications: [], lossPages: [], keyLosses: [], results: [] },

@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { allPages } from '../functions/paging/a-page-of-each-kind.ts';
 import { composed, messageOf } from '../support/printed.ts';
 import { cachePlots, provenAndMoved, sparePlots } from './data-plots.ts';
+import { verbOf } from './epilogue.ts';
 import { judge, listKinds, runAndJudge } from './explore.ts';
 import type { StoryClass } from './fault-model.ts';
 import { found } from './found.ts';
@@ -127,6 +128,17 @@ const forgottenJob: Sequence = {
   lastsMinutes: 10,
   onCall: 'follows',
 };
+/** A Region is lost and returns, and the engineer then follows `gdf status`. */
+const failedOver: Sequence = {
+  automation: 'auto',
+  steps: [{ ...step('region-down'), region: 0 }],
+  lastsMinutes: 20,
+  onCall: 'follows',
+  epilogue: true,
+};
+const restored: Sequence = { ...failedOver, automation: 'approve' };
+/** Each sequence is played in only one world. */
+const stayedAway: Sequence = { ...restored };
 const isolated = { shape: 'isolated', profile: 'economy' } as const;
 const application = { shape: 'application', profile: 'economy' } as const;
 const spares = { shape: 'spares', profile: 'economy' } as const;
@@ -275,6 +287,22 @@ test('an owner who changes the host when the lost Region returns is not paged ab
   expect(stories[0]?.oldClusterAlerts).toEqual([]);
 });
 
+test.each([
+  ['a datastore', failedOver, two, ['gdf move']],
+  ['a backed-up cache', restored, spares, ['gdf move', 'gdf cleanup']],
+])('the advice of gdf status finishes the recovery of %s', async (_, sequence, world, verbs) => {
+  const { findings, stories } = await judgedOnce(sequence, world);
+  expect(findings).toEqual([]);
+  const lines = stories[0]?.epilogue?.commands.map(({ line }) => line) ?? [];
+  expect(lines.filter((line) => !/status|--dry-run/.test(line)).map(verbOf)).toEqual(verbs);
+});
+
+test('the engineer stops where gdf move asks for the restore settings of the home Region', async () => {
+  const { findings, stories } = await judgedOnce(stayedAway, cache);
+  expect(findings).toEqual([]);
+  expect(stories[0]?.epilogue?.story.looks.at(-1)?.writer).toBe('us-west-2');
+});
+
 // When run alone, this test simulates all the stories itself.
 test('an operator follows gdf ready to gdf cleanup, which offers the cluster that was never published', async () => {
   const { findings, stories } = await judgedOnce(neverMoved, spares);
@@ -297,9 +325,13 @@ test('each reading matches some real product output', async () => {
     { sequence: killedMove, world: application },
     { sequence: pagedSplit, world: application },
     { sequence: forgottenJob, world: isolated },
+    { sequence: restored, world: spares },
+    { sequence: stayedAway, world: cache },
   ])
-    for (const { pages, commands, tried } of (await judgedOnce(sequence, world)).stories)
+    for (const story of (await judgedOnce(sequence, world)).stories) {
+      const { pages, commands, tried } = story.epilogue?.story ?? story;
       real.push(...pages, ...commands, ...tried);
+    }
   played.clear();
   expect(findUnmatchedReadings([...real, ...real.flatMap(offersIn)])).toEqual([]);
 }, 900_000);

@@ -52,7 +52,10 @@ export const judge = (
   { stories: recorded, runRecord }: SequenceRun,
   storyClass: StoryClass = 'ordinary',
 ): Judgement => {
-  const stories = withSplits(recorded);
+  const whole = withSplits(recorded.flatMap(({ epilogue }) => epilogue?.story ?? []));
+  const stories = withSplits(recorded).map((story, index) =>
+    story.epilogue ? { ...story, epilogue: { ...story.epilogue, story: whole[index] ?? story } } : story,
+  );
   const all = [
     ...stories.flatMap((story) =>
       collectStoryFindings(story).map((finding) => ({ finding, limit: findLimit(story, finding) })),
@@ -144,7 +147,8 @@ export const listKinds = ({ findings }: Judgement): readonly string[] =>
 /**
  * Lists events, pages and incidents in chronological order. With `whole`, includes the full text of pages and commands.
  */
-export const formatTimeline = (stories: readonly Story[], { whole = false } = {}): readonly string[] => {
+export const formatTimeline = (judged: readonly Story[], { whole = false } = {}): readonly string[] => {
+  const stories = judged.map((story) => story.epilogue?.story ?? story);
   const [first] = stories;
   if (!first) return [];
   const below = (text: Quotation): string => (whole ? `\n${String(text).trim().replace(/^/gm, '      ')}\n` : '');

@@ -65,6 +65,15 @@ test.each<[isReported: boolean, resolver: Resolver, when: string, more: StoryOve
   expect(kindsOf('pager', { alerts: waitingFor(resolver), ...more })).toEqual(isReported ? ['FAILED stays open'] : []);
 });
 
+test.each<[isReported: boolean, when: string, more: StoryOverrides]>([
+  [true, 'all its caches have moved again', { ...moved(12), otherMoves: { carts: moved(14).moves ?? [] } }],
+  [false, 'one of its caches has not', { ...moved(12), otherMoves: { carts: [] } }],
+])('a grouped CLIENTS MOVED incident that stays open is reported: %s, if %s', (isReported, _, more) => {
+  const says = { kind: 'ledTo', datastore: undefined, caches: ['sessions', 'carts'] } as const;
+  const alerts = incident(7, undefined, { key: keyOf('LEDTO'), closedBy: 'cutover', says });
+  expect(kindsOf('pager', { alerts, ...more })).toEqual(isReported ? ['LEDTO stays open'] : []);
+});
+
 test.each<[isReported: boolean, alert: string, when: string, more: StoryOverrides]>([
   [false, 'ALARM/08:10', 'no one has accepted the loss', {}],
   [true, 'ALARM/08:10', 'a good backup follows', result('complete')],

@@ -356,6 +356,11 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
   ['pager: HELD stays open', 'nothing resolves an incident', { alerts: incident(0) }],
   ['nothing', 'a person resolves it', { alerts: incident(0, undefined, { closedBy: 'person' }) }],
   ['over: last word is HELP', 'nobody hears that it is over', { pages: [page(9, 'failed')] }],
+  [
+    'over: last word is HELP',
+    'only a list of remaining tasks follows',
+    { pages: [page(9, 'failed'), page(12, 'remaining', { datastore: undefined, caches: ['sessions'] })] },
+  ],
   ['true: "cannot write", and they can', 'a page is wrong', { pages: [page(9, 'held', unserved), page(10, 'over')] }],
   [
     'stays in its deployment: gdf status',

@@ -6,6 +6,7 @@ import {
   anyOf,
   executionIn,
   firstWordOf,
+  isAboutRemaining,
   isAlarm,
   isApprovalPage,
   isDifference,
@@ -37,6 +38,8 @@ import { oldClusterIncidentIsTrue } from './rules/old-cluster-incident-is-true.t
 import { pagerCatchesUp } from './rules/pager-catches-up.ts';
 import { proofComesFirst } from './rules/proof-comes-first.ts';
 import { readyMeansReady } from './rules/ready-means-ready.ts';
+import { recoveryEnds } from './rules/recovery-ends.ts';
+import { recoveryPagesAreTrue } from './rules/recovery-pages-are-true.ts';
 import { servicesFollow } from './rules/services-follow.ts';
 import { statusIsTrue } from './rules/status-is-true.ts';
 import { staysInDeployment } from './rules/stays-in-deployment.ts';
@@ -166,6 +169,8 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[], R
   ['the cache comes back', cacheComesBack, 'truth'],
   ['path is told', missingPathIsReported, 'truth'],
   ['a copy has no clients', copyHasNoClients, 'invariant'],
+  ['a recovery ends', recoveryEnds, 'truth'],
+  ["a recovery's pages", recoveryPagesAreTrue, 'truth'],
   ['true', truthful, 'truth'],
   ['over', over, 'truth'],
   ['pager', resolved, 'truth'],
@@ -174,13 +179,15 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[], R
 
 /**
  * Returns the last page that concerns everyone. Failures of manual runs are excluded, because those pages are only for
- * the operator who started the run. So are the pages about an old cluster, which have their own rule.
+ * the operator who started the run. So are the pages about an old cluster or about the remaining tasks, which have
+ * their own rules.
  */
 const findLastPage = ({ pages, byPeople }: Story): SeenPage | undefined =>
   pages.findLast(
     (page) =>
       !isAlarm(page) &&
       !isOldClusterPage(page) &&
+      !isAboutRemaining(page) &&
       !endsOnlyRestarts(pages, page) &&
       (isGood(page) || !byPeople.has(executionIn(page) ?? '')),
   );

@@ -84,6 +84,11 @@ export class Mover {
       if (namesOffered || line.includes('--dry-run')) await this.#run(offered);
   }
 
+  /** Runs any other command that may concern several caches. */
+  run(line: string): Promise<GdfOutput> {
+    return this.#run(line);
+  }
+
   /** A reader that leaves the page about a split to this operator, who moves the caches while they are still split. */
   readerFor(own: Reader): Reader {
     const follow: Reader['follow'] = async (page, onCall) => {
@@ -199,4 +204,4 @@ interface NextAttempt {
 
 const isStopped = ({ status }: GdfOutput): boolean => status === INTERRUPTED || status === KILLED;
 
-const isRealMove = (line: string): boolean => line.startsWith('gdf move') && !line.includes('--dry-run');
+export const isRealMove = (line: string): boolean => line.startsWith('gdf move') && !line.includes('--dry-run');

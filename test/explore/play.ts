@@ -5,13 +5,14 @@ import type { Profile } from '../../functions/contract/policy.ts';
 import type { AwsError } from '../../sandbox/aws/service.ts';
 import type { RunRecord } from '../../sandbox/checkers.ts';
 import { configOf, isDefault } from '../simulation/assembly/shapes.ts';
-import { openGdf } from '../stage/actors/gdf.ts';
+import { type Gdf, openGdf } from '../stage/actors/gdf.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { WaitTimeout } from '../stage/wait-timeout.ts';
 import { type ActTools, isMistake, unlessDeleted } from './act.ts';
 import { allMoments } from './acts.ts';
 import { AllCaches } from './all-caches.ts';
 import { fill } from './contents.ts';
+import { needsEpilogue, playEpilogue } from './epilogue.ts';
 import { type Event, isA } from './events.ts';
 import { hasSeveralCaches } from './fits.ts';
 import { type Owner, startFixedHostApplication } from './fixed-host.ts';
@@ -24,7 +25,7 @@ import { createReader, type Reader } from './reader.ts';
 import { offersToGdf } from './readings/offers.ts';
 import { endsProblem, isEdit, isOldClusterPage, isQuietAlarm, isRecordConflict, topicOf } from './readings/pages.ts';
 import { isRestartStuck } from './readings/services.ts';
-import { clusterNamed, type Recording, record } from './record.ts';
+import { clusterNamed, type Recording, record, shareMoves } from './record.ts';
 import { RESOLVED_WITHIN_MS } from './rules/old-cluster-incident-is-true.ts';
 import { INCIDENT_WITHIN_MS, STATUS_WITHIN_MS } from './rules/stray-writes-are-reported.ts';
 import { type Chapter, chaptersOf, type Sequence, type Step } from './sequence.ts';
@@ -132,10 +133,12 @@ export const play = async (sequence: Sequence, world: World): Promise<SequenceRu
       stage.network.route53(route53);
       if (sequence.rollbackRenewsDate)
         for (const region of stage.regions) stage.ecs.change(stage.ecs.web(region), { rollbackRenewsDate: true });
-      const gdf = openGdf(stage);
+      let terminal = openGdf(stage);
+      const gdf: Gdf = { run: (...command) => terminal.run(...command), close: () => terminal.close() };
       const events: Event[] = [];
       const writers: Writers = { hasFixedHost: sequence.fixedHost !== undefined };
       const recordings = (await filled(stage)).map((each) => record(each, { events, wires, answers, writers }));
+      shareMoves(recordings);
       const allCaches = new AllCaches(stage, gdf, recordings);
       const mover = new Mover(stage, { gdf, recordings, writers });
       const subjects = recordings.map((each) => ({
@@ -147,6 +150,10 @@ export const play = async (sequence: Sequence, world: World): Promise<SequenceRu
         { stage, subjects, allCaches, mover, events, route53, ends: new Map(), onCall: undefined },
         sequence,
       ).finally(gdf.close);
+      if (sequence.epilogue && needsEpilogue(stories)) {
+        terminal = openGdf(stage);
+        stories = await playEpilogue({ stage, mover, recordings }).finally(gdf.close);
+      }
       for (const { stop } of subjects) stop();
     },
   );

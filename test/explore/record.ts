@@ -31,7 +31,7 @@ import {
 } from './followers.ts';
 import { Ledger } from './ledger.ts';
 import { isAboutOldCluster, isAboutServices, parseAlert } from './pager.ts';
-import { listedIn } from './readings/pages.ts';
+import { listedIn, namedIn } from './readings/pages.ts';
 import type { ProductOutput } from './readings/reading.ts';
 import { isEmptying, readDamage, recordIncidentCauses } from './record-incidents.ts';
 import { isNotPagedNotice, sentAlert, sentPage } from './sent.ts';
@@ -57,6 +57,8 @@ export interface Recording {
   readonly story: Story;
   /** The Region that the highest epoch points clients to. */
   readonly inUse: () => string;
+  /** The story so far, which does not grow any further. */
+  readonly copy: () => Story;
   readonly stop: () => void;
 }
 
@@ -76,6 +78,7 @@ export const record = (
 ): Recording => {
   const { config, datastore: name, regions, now } = stage;
   const policy = config.datastores[name]?.policy;
+  const home = config.backups?.[name]?.home ?? stage.primary;
   const original = originalOf(stage);
   const members = Object.values(config.datastores[original ?? '']?.replicationGroups ?? {});
   const story: Story = {
@@ -92,6 +95,8 @@ export const record = (
       otherOldClusterAlerts: [],
     },
     ...{ publications: [], lossPages: [], keyLosses: [], results: [] },
+    home,
+    lacksRestoreAtHome: config.backups?.[name]?.restore[home] === undefined && !policy,
     deployment: stage.config.name,
     originalId: config.backups?.[name]?.replicationGroups[config.backups[name].home],
     hasSpares: stage.caches.clusters.length > regions.length,
@@ -115,6 +120,14 @@ export const record = (
   return { ...recording, stop };
 };
 
+/** Lets each story see the cutovers of the others. */
+export const shareMoves = (recordings: readonly Recording[]): void => {
+  for (const { story } of recordings)
+    story.otherMoves = Object.fromEntries(
+      recordings.flatMap(({ story: other }) => (other === story ? [] : [[other.name, other.moves]])),
+    );
+};
+
 const recordCopy = (stage: Stage, { story, wires }: News, original: Stage): Recording => {
   const { regions, see, now } = stage;
   const look = (): void => {
@@ -128,7 +141,7 @@ const recordCopy = (stage: Stage, { story, wires }: News, original: Stage): Reco
   };
   const stop = stage.history.follow((entry) => recordUpdates(stage, { story, wires }, entry));
   look();
-  return { stage, story, stop, inUse: () => stage.primary };
+  return { stage, story, stop, copy: () => copyOf(story), inUse: () => stage.primary };
 };
 
 const recordClients = (stage: Stage, { story, wires }: News, writers: Writers): Recording => {
@@ -158,8 +171,18 @@ const recordClients = (stage: Stage, { story, wires }: News, writers: Writers): 
     story.lost = ledger.lost;
     unfollow();
   };
-  return { stage, story, stop, inUse: () => clients.look().inUse?.region ?? stage.primary };
+  const copy = (): Story => copyOf({ ...story, lost: ledger.lost });
+  return { stage, story, stop, copy, inUse: () => clients.look().inUse?.region ?? stage.primary };
 };
+
+const copyOf = (story: Story): Story => ({
+  ...story,
+  ...Object.fromEntries(
+    Object.entries(story).flatMap(([key, value]) => (Array.isArray(value) ? [[key, [...value]]] : [])),
+  ),
+  ...structuredClone({ promotions: story.promotions, otherMoves: story.otherMoves, emptiedAt: story.emptiedAt }),
+  serverless: story.serverless && { ...story.serverless },
+});
 
 /** Cluster ids are unique within a story, even across Regions. */
 export const clusterNamed = ({ caches }: Stage, id: unknown): ClusterRef | undefined =>
@@ -430,13 +453,23 @@ const note = (stage: Stage, { story, wires, ledger }: News & { readonly ledger: 
     if (!write.tag.startsWith(ASIDE)) story.writes.push(write);
   }
   if (!name.startsWith('elasticache:') || !JSON.stringify(detail).includes(story.name)) return;
-  if (name === 'elasticache:promotion-accepted') story.promotions.push({ at, to: of('to'), until: Infinity });
+  if (name === 'elasticache:promotion-accepted')
+    story.promotions.push({ at, to: of('to'), until: Infinity, isSwitchover: isSwitchingOver(stage, of('to')) });
   if (name === 'elasticache:writable')
     for (const each of story.promotions) if (each.to === region) each.until = Math.min(each.until, at);
 };
 
+const isSwitchingOver = ({ see, history, datastore }: Stage, region: string): boolean => {
+  const running = see.executions(region).filter(isActiveExecution);
+  return history.entries.some(({ kind, detail = {} }) => {
+    if (kind !== 'execution' || !running.some(({ name }) => name === detail.execution)) return false;
+    const request = Object(parseJson(String(detail.input)));
+    return request.datastore === datastore && request.mode === 'switchover';
+  });
+};
+
 const isAbout = ({ config, datastore: name }: Stage, sent: ProductOutput & Pick<SeenPage, 'subject'>): boolean =>
-  listedIn(sent)?.includes(name) ?? concerns(String(sent.subject), { name, config });
+  namedIn(sent)?.includes(name) ?? concerns(String(sent.subject), { name, config });
 
 /**
  * A grouped incident belongs to the caches that it listed when it opened. A message that joins it does not notify

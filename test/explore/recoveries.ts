@@ -1,5 +1,5 @@
 import type { Resolver } from '../../functions/contract/message.ts';
-import { executionIn, isApprovalPage } from './readings/pages.ts';
+import { executionIn, isApprovalPage, listedIn } from './readings/pages.ts';
 import { type RunResult, type SeenAlert, type Story, snapshotEveryMs, snapshotsBetween } from './story.ts';
 
 /** When the event that an incident waits for has happened after its page. Undefined if it has not. */
@@ -15,8 +15,12 @@ const findResult =
 
 const findGoodBackup = findResult(({ outcome, dataFrom }, { at }) => outcome === 'complete' && dataFrom > at);
 
-/** The next snapshot may show a cutover that came before the page. */
-const findCutover: Finder = ({ moves }, alert) => moves.find(({ at }) => at > alert.at + snapshotEveryMs)?.at;
+/** A grouped incident waits for all its caches. The next snapshot may show a cutover that came before the page. */
+const findCutover: Finder = ({ moves, otherMoves = {} }, alert) => {
+  const others = (listedIn(alert) ?? []).map((name) => otherMoves[name] ?? moves);
+  const times = [moves, ...others].map((each) => each.find(({ at }) => at > alert.at + snapshotEveryMs)?.at);
+  return times.every((at) => at !== undefined) ? Math.max(...times) : undefined;
+};
 
 const findEndOfOutage: Finder = (story, { at }) => {
   const [first, ...later] = snapshotsBetween(story, at, Infinity);

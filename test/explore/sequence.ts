@@ -75,7 +75,12 @@ export interface Sequence extends Chapter {
   readonly before?: readonly Chapter[];
   /** After the last chapter, these clients' Region goes down if `gdf ready` passes for an hour. */
   readonly readinessOf?: string;
+  /** After the story has ended, the engineer does what `gdf status` advises. */
+  readonly epilogue?: true;
 }
+
+/** An epilogue can take as long as the rest of its story. */
+const SHARE_OF_EPILOGUES = 0.5;
 
 const delays = [0, 1, 5, 20, 60, 90, 120, 180, 300, 600, 900];
 
@@ -91,10 +96,11 @@ export const generateSequence = (
   const storyClass = drawClass(diceFor(seed, 'class'));
   const dice = diceFor(seed, 'explore');
   const incidentDraw = { config, dice: diceFor(seed, 'incidents') };
+  const ending = diceFor(seed, 'epilogue')() < SHARE_OF_EPILOGUES && { epilogue: true as const };
   for (;;) {
     const draw = { config, dice, tampers: storyClass === 'tampering' };
     const sequence = fixedHost ? drawWithFixedHost(draw) : withIncidentFaults(drawSequence(draw), incidentDraw);
-    if (classify(chaptersOf(sequence)) === storyClass) return sequence;
+    if (classify(chaptersOf(sequence)) === storyClass) return { ...sequence, ...ending };
   }
 };
 

@@ -4,6 +4,7 @@ import type { Policy } from '../../functions/contract/policy.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Contents } from './contents.ts';
 import type { Deletion } from './deletions.ts';
+import type { Epilogue } from './epilogue.ts';
 import { type Event, type EventCode, isA } from './events.ts';
 import type { Requirement } from './fault-model.ts';
 import type { MoveAttempt } from './move-attempts.ts';
@@ -270,6 +271,10 @@ export interface Story {
   /** The Region of a cache's application, if it has no network path to the other Region. */
   readonly confinedTo?: string | undefined;
   readonly regions: readonly string[];
+  /** The Region that clients use when the story begins. */
+  readonly home: string;
+  /** No restore is configured there. */
+  readonly lacksRestoreAtHome?: boolean;
   readonly policy: Pick<Policy, 'persistence' | 'lossLimit' | 'approval'>;
   readonly beganAt: number;
   healedAt: number;
@@ -281,8 +286,10 @@ export interface Story {
   readonly strayWrites: StrayWrite[];
   /** The lost writes of all clients, oldest first. */
   lost: readonly LostWrite[];
-  readonly promotions: { readonly at: number; readonly to: string; until: number }[];
+  readonly promotions: { readonly at: number; readonly to: string; until: number; readonly isSwitchover?: boolean }[];
   readonly moves: Move[];
+  /** Those of the other caches, by name. */
+  otherMoves?: Readonly<Record<string, readonly Move[]>>;
   readonly restored: RestoredContents[];
   readonly tasks: Task[];
   /** The real runs of `gdf move`. */
@@ -316,6 +323,7 @@ export interface Story {
   trial?: { readonly at: number; readonly until: number };
   /** The problems that remained at the end. */
   problems: readonly string[];
+  readonly epilogue?: Epilogue;
 }
 
 export const snapshotEveryMs = 10_000;

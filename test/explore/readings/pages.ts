@@ -25,7 +25,15 @@ export const isAlarm = reading('an alarm of CloudWatch', ({ subject = '' }) => i
 export const firstWordOf = reading('the first word of a subject', ({ subject = '' }) => /^[A-Z]+/.exec(subject)?.[0]);
 
 export const isBeginning = ofKind('began');
-export const isOk = ofKind('over');
+/** The last page of a recovery is about its remaining tasks, and does not say whether clients can write. */
+export const isRecoveryComplete = ofPage(
+  'the end of a recovery',
+  ({ kind, runbookSections }) => kind === 'over' && runbookSections[0] === 'Finish a recovery',
+);
+/** The list of remaining tasks, its reminder, or the page that says that none is left. */
+export const isAboutRemaining = anyOf([ofKind('remaining'), isRecoveryComplete]);
+const isOver = ofKind('over');
+export const isOk: Reading<boolean> = (told) => isOver(told) && !isRecoveryComplete(told);
 export const isHold = ofKind('held');
 export const isApprovalPage = ofKind('question');
 export const isHelp = ofKind('failed');
@@ -45,8 +53,10 @@ export const isMove = anyOf([isFailover, isAdoption, ofKind('switchedOver')]);
 /** The page reports that clients can write. */
 export const isGood = anyOf([isOk, isMove, isSeparation]);
 
-/** The caches of a grouped page. */
-export const listedIn = ofPage('a page about several caches', ({ caches }) => caches);
+/** The datastores and caches of a page that can be about several. */
+export const namedIn = ofPage('a page about several caches', ({ caches }) => caches);
+/** The caches of a grouped page, which stands for their own pages about an outage or a cutover. */
+export const listedIn: typeof namedIn = (told) => (isAboutRemaining(told) ? undefined : namedIn(told));
 /** The page is only emailed, because a grouped page opens the incident. */
 export const isQuietAlarm = ofPage(
   'an ALARM that wakes nobody',

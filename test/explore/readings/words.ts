@@ -125,6 +125,10 @@ export const showsStillWriting = reading('gdf says that something is still writi
   /still writing| {2}stop writes/.test(result ?? ''),
 );
 
+export const warnsOfOldWrites = reading('gdf cleanup warns of the writes in an old cluster', ({ result }) =>
+  result?.includes('writes that the active one lacks'),
+);
+
 /** Any sentence may advise a deletion, so statement codes cannot be relied on to mark them all. */
 export const deletedByWordsIn = reading('a sentence that advises a deletion', ({ text, result = text }) =>
   [...result.matchAll(/(?<!not |Before you )[Dd]elete ([\w-]+)/g)].map(([, id = '']) => id),
@@ -157,3 +161,9 @@ export const hasBlockedRow = hasCell('stopped, nothing changed');
 export const hasDownRow = hasCell('DOWN');
 /** The dry run has passed, so gdf goes on to start a run. */
 export const hasPlannedRow = hasCell('passed', 'text');
+
+/** The `LOSES` column of `gdf move`: the writes after a new backup, or after an earlier one. */
+export const plannedLossIn = reading('the writes that a move loses', ({ result = '' }) => {
+  const since = /^\S.* {2}(?:any )?writes after (the backup)?/m.exec(result);
+  return since ? (since[1] ? 'after a new backup' : 'after an earlier backup') : undefined;
+});

@@ -1,0 +1,25 @@
+import { nothingToDo } from '../../../functions/paging/lead/headline.ts';
+import { ofPage } from './pages.ts';
+import { reading } from './reading.ts';
+
+/** Readings for the tasks that remain after a recovery. */
+
+/** The datastores and caches for which a page lists a task. A move away from home is only a question. */
+export const withTasksIn = ofPage('a page that lists remaining tasks', ({ tasks = [] }) =>
+  tasks.filter(({ kind }) => kind !== 'reverse').map(({ name }) => name),
+);
+
+/** The gdf commands that end a line, without `--deployment`, which the stage supplies. */
+export const advisedIn = reading('a command that gdf advises', ({ result = '' }) =>
+  [...result.replaceAll(/ --deployment \S+/g, '').matchAll(/(?:^ +|: )(?:\S+\/|npx )?(gdf .*[^.\n])$/gm)].map(
+    ([, line = '']) => line,
+  ),
+);
+
+/** Unlike `showsNothingToDo`, this also reads the last line of an overview. */
+export const showsNothingLeft = reading('gdf status has nothing left', ({ result }) => result?.includes(nothingToDo));
+
+/** The keys of the configuration are never reworded. */
+export const asksForRestoreSettings = reading('gdf asks for restore settings', ({ result = '' }) =>
+  /\bbackups\.[\w-]+\.restore\b/.test(result),
+);
