@@ -69,7 +69,8 @@ const followStatus = async (engineer: Engineer): Promise<string | undefined> => 
   let blocked: readonly string[] = [];
   for (;;) {
     const status = wrapOutput(await mover.run('gdf status'));
-    const tasks = advisedIn(status).filter((each) => isTask(engineer, each));
+    // That step comes first, and has no command.
+    const tasks = (showsStillWriting(status) ? [] : advisedIn(status)).filter((each) => isTask(engineer, each));
     const line = tasks.find((each) => !blocked.includes(each)) ?? tasks[0];
     if (line !== undefined) {
       if (steps++ === MAX_STEPS) return line;
@@ -87,7 +88,7 @@ const followStatus = async (engineer: Engineer): Promise<string | undefined> => 
 
 /** A failback requires `restore` settings for the home Region (docs/backup-reference.md), and no story can add them. */
 const needsDeployment = ({ lacksRestoreAtHome = false, commands }: Story): boolean =>
-  lacksRestoreAtHome && commands.some((each) => each.line.startsWith('gdf move') && asksForRestoreSettings(each));
+  lacksRestoreAtHome && commands.some(({ line, ...output }) => /^gdf (status|move)/.test(line) && asksForRestoreSettings(output));
 
 /** What remains at a time, and the engineer could finish. */
 export const listDoable = (story: Story, at: number): readonly Unfinished[] =>
