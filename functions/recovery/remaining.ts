@@ -115,9 +115,11 @@ const listClusterTasks = (facts: CacheFacts, active: Cluster): readonly Remainin
     const backup = valueOrUndefined(view)?.backup;
     return isAway && backup !== undefined && backup === facts.lastGoodBackup?.backup;
   });
+  // Without settings for a restore at home, the old cluster there is the only way back.
+  const isOnlyWayBack = ({ region }: Cluster): boolean => isAway && region === cache.home && !cache.restore[region];
   const inactive = clusters
     .filter((cluster) => cluster !== prepared && (cluster.region !== active.region || cluster.id !== active.id))
-    .filter((cluster) => isBilledToCache(cache, cluster))
+    .filter((cluster) => isBilledToCache(cache, cluster) && !isOnlyWayBack(cluster))
     .map(({ region, id }) => ({ region, id }));
   const canMove = prepared !== undefined || homeClusters.some(({ view }) => !valueOrUndefined(view));
   const blocking = isAway && !canMove ? inactive.filter(({ region }) => region === cache.home) : [];

@@ -316,9 +316,9 @@ test.each([
   [1, undefined],
   [0, aRun],
 ])('gdf status offers %i ways to fail back (none during a restore)', (count, run) => {
-  expect(
-    listCacheTasks({ ...restored(), cache: withSpare, run }).filter(({ kind }) => kind === 'failback'),
-  ).toHaveLength(count);
+  expect(listCacheTasks({ ...restored(), cache: withSpare, run }).filter(({ kind }) => kind === 'freeId')).toHaveLength(
+    count,
+  );
 });
 
 test('gdf ready fails while the Region that takes the backups cannot reach the recovery Region', () => {
@@ -444,5 +444,5 @@ test('a cluster that clients have left is listed with its deletion, even if it b
     buildCacheReadinessRow({ config, flags: '', awsFlags: '' }, { readiness, now }),
   );
   expect(rows).toMatchObject([{ state: 'ready', findings: [{ deletion: { value: 'cleanup catalog' } }] }]);
-  expect(todoOf(state)).toMatch(/^Another cluster in us-west-2 blocks restore tests.*gdf ready/);
+  expect(todoOf(state)).toMatch(/^You are still charged .*gdf cleanup catalog-usw2 --dry-run/);
 });

@@ -71,7 +71,7 @@ export const trials: readonly Scenario[] = [
       ...{ writableSeconds: 20, rolesShownSeconds: 45, modifyingSeconds: 70, otherRegionSeconds: 15 },
       clusterSecondaryReads: null,
     },
-    says: /Acknowledged the failover as ada.*No action is needed.*writes are accepted +2\d s +40 s +differs/s,
+    says: /Acknowledged the failover as ada.*This page requires no action.*writes are accepted +2\d s +40 s +differs/s,
   }),
   trial(
     'in-cluster-mode',

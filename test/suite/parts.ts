@@ -59,6 +59,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/unconfirmed.test.ts',
     'test/simulation/url.test.ts',
     'test/simulation/watched-cache.test.ts',
+    'test/simulation/way-home.test.ts',
   ],
   "The README's paths, and programs from the manual. Each starts many processes, as a user would.": [
     'test/package/packed.world.test.ts',

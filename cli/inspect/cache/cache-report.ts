@@ -12,7 +12,7 @@ import type { StatusReport } from '../status/report.ts';
 import { buildStatusReport } from '../status/report.ts';
 import { evaluateCacheClients, findCacheOutage, listCacheDifferences } from './cache-clients.ts';
 import { recommendCacheAction } from './cache-recommendation.ts';
-import { adviseOnStrandedClients, listCacheTasks } from './cache-tasks.ts';
+import { listCacheTasks, listTaskCaveats } from './cache-tasks.ts';
 import { listWritesNotes } from './cache-writes.ts';
 import { hasOngoingWrites, listOldClusterNotes } from './old-clusters.ts';
 import type { CacheRegion, CacheState } from './read-cache.ts';
@@ -43,7 +43,7 @@ export const buildCacheReport = (cacheState: CacheState, options: PrintOptions):
     notes,
     steps,
     tasks,
-    taskAlternatives: adviseOnStrandedClients(cacheState, tasks),
+    taskCaveats: listTaskCaveats(cacheState, tasks),
   };
   return buildStatusReport(findings, { ...cacheState, inUse: findActiveRegionName(regions) }, options);
 };

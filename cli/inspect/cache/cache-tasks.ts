@@ -1,6 +1,7 @@
 import { isClusterIdFree } from '../../../functions/backups/advice/restore-targets.ts';
 import { isUsableStatus } from '../../../functions/backups/catalog.ts';
 import { getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
+import { isUnderHalf } from '../../../functions/backups/restore/compare-clusters.ts';
 import { type Advice, advice } from '../../../functions/contract/advice.ts';
 import type { RemainingTask } from '../../../functions/contract/recovery.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
@@ -8,7 +9,7 @@ import { hasDeclaredPath } from '../../../functions/placement/network-path.ts';
 import { listRemaining } from '../../../functions/recovery/remaining.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { findCacheOutage, findOpenKeyLoss, isCacheWritable } from './cache-clients.ts';
-import { listObservedClusters } from './cache-clusters.ts';
+import { findCurrentCluster, findLastKeyCount, listObservedClusters } from './cache-clusters.ts';
 import { type CacheState, findActiveParameter, findActiveRegionName, listUnreadableRegions } from './read-cache.ts';
 
 /** What remains after the recovery of a cache under `backups`. Every function in this file is pure. */
@@ -30,15 +31,32 @@ export const listCacheTasks = (cacheState: CacheState): readonly RemainingTask[]
   return tasks ?? [];
 };
 
+/** Lists what only gdf knows about the clusters in the tasks, because it reads the journals of both Regions. */
+export const listTaskCaveats = (cacheState: CacheState, tasks: readonly RemainingTask[]): readonly Advice[] => {
+  const active = findCurrentCluster(cacheState);
+  const activeKeys = active && findLastKeyCount(cacheState, active);
+  const fuller = tasks
+    .flatMap((task) => ('clusters' in task ? task.clusters : []))
+    .filter(
+      (cluster) => activeKeys !== undefined && isUnderHalf(activeKeys, findLastKeyCount(cacheState, cluster) ?? 0),
+    );
+  return [
+    ...(fuller.length > 0
+      ? ['An inactive cluster had far more keys than the active one. Keep it if you may still need them.']
+      : []),
+    ...(tasks.length > 0 ? adviseOnStrandedClients(cacheState) : []),
+  ];
+};
+
 /**
  * No check can detect that an application cannot reach its cache. Such an application has not written to the recovery
  * Region, so its old cluster may have the latest data.
  */
-export const adviseOnStrandedClients = (cacheState: CacheState, tasks: readonly RemainingTask[]): readonly Advice[] => {
+const adviseOnStrandedClients = (cacheState: CacheState): readonly Advice[] => {
   const { name, cache, regions } = cacheState;
   const { home } = cache;
   const inUse = findActiveRegionName(regions) ?? home;
-  if (tasks.length === 0 || hasDeclaredPath(cache, { from: home, to: inUse })) return [];
+  if (hasDeclaredPath(cache, { from: home, to: inUse })) return [];
   const homeClusters = listObservedClusters(cacheState).filter(({ region }) => region === home);
   const oldClusters = homeClusters.filter(({ view }) => isUsableStatus(valueOrUndefined(view)?.status));
   return oldClusters.map((cluster) => {

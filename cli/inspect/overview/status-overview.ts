@@ -58,7 +58,7 @@ const formatTaskLines = (entries: readonly StatusEntry[], options: PrintOptions)
     options.config,
     entries.flatMap(({ tasks }) => tasks),
   ).map((text) => formatStepLine(formatForTerminal(options, text))),
-  ...formatNotes(entries, ({ taskAlternatives = [] }) => taskAlternatives.map(toWarningNote), options),
+  ...formatNotes(entries, ({ taskCaveats = [] }) => taskCaveats.map(toWarningNote), options),
 ];
 
 /** Keeps each row's first step, and any critical ones. Reminders wait until no row has an urgent step. */
@@ -67,7 +67,7 @@ const withChosenSteps = (entries: readonly StatusEntry[]): readonly StatusEntry[
   const isCalm = !allSteps.some(isUrgent);
   return entries.map((entry) => ({
     ...entry,
-    ...(allSteps.some(defersAllTasks) && { tasks: [], taskAlternatives: [] }),
+    ...(allSteps.some(defersAllTasks) && { tasks: [], taskCaveats: [] }),
     steps: withoutDeferredSteps(entry.steps, allSteps)
       .filter((step) => isCalm || isUrgent(step))
       .filter((step, index) => index === 0 || isCritical(step)),

@@ -44,8 +44,8 @@ export interface StatusReport {
   readonly steps: readonly NextStep[];
   /** What remains after a recovery. These tasks follow the steps, and never change the exit status. */
   readonly tasks: readonly RemainingTask[];
-  /** What to do instead, under a condition that only the operator can check. */
-  readonly taskAlternatives?: readonly Advice[];
+  /** What the operator should check before those tasks. */
+  readonly taskCaveats?: readonly Advice[];
 }
 
 /** gdf's findings about the cache itself. `move` is the cutover that the next step proposes. */
@@ -70,10 +70,8 @@ export const buildStatusReport = (
   const isWritable = clients.state === 'served';
   const ownSteps = withoutDeferredSteps(listSteps({ ...findings, move }, context, options.config));
   const steps = ownSteps.toSpliced(ownSteps.findLastIndex(isUrgent) + 1, 0, ...pagerFailures.map(toPagerStep));
-  const [tasks = [], taskAlternatives = []] = steps.some(defersOwnTasks)
-    ? [[]]
-    : [findings.tasks, findings.taskAlternatives];
-  const remaining = [...describeRemainingTasks(options.config, tasks), ...taskAlternatives];
+  const [tasks = [], taskCaveats = []] = steps.some(defersOwnTasks) ? [[]] : [findings.tasks, findings.taskCaveats];
+  const remaining = [...describeRemainingTasks(options.config, tasks), ...taskCaveats];
   const actions = steps.flatMap((step) => formatStep(step, options));
   const input = {
     datastore: name,
@@ -91,7 +89,7 @@ export const buildStatusReport = (
     ...(move ? listPathNotes({ cache, move, services, isWritable }) : []),
     ...listRegionsWhereAll(services, 'isSilent').map((region) => buildUnreadNote(region)),
   ];
-  return { headline: limitAllClear(buildHeadline(input, cache), notes), notes, steps, tasks, taskAlternatives };
+  return { headline: limitAllClear(buildHeadline(input, cache), notes), notes, steps, tasks, taskCaveats };
 };
 
 /** These notes have no next step, but gdf cannot tell that they are harmless. */

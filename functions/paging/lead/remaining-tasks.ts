@@ -22,10 +22,10 @@ export const describeRemainingTasks = (
       const move = gdfMoveCommand(names, { region, dryRun: true });
       return {
         backup: advice`A scheduled backup has failed or is late. Check the data, and then take one: ${gdf(`backup ${names.join(' ')}`)}`,
-        freeId: advice`A failback needs a free cluster ID in the home Region. To preview the deletion of an old cluster: ${cleanup}`,
+        freeId: advice`A failback needs a free cluster ID in the home Region. To check whether an old cluster can be deleted: ${cleanup}`,
         failback: advice`To preview a failback to the home Region: ${move}`,
         reverse: advice`The last failover was from ${region}. If that is the usual primary Region, preview a failback: ${move}`,
-        cleanup: advice`You are still charged for ${clusters.length > 1 ? 'inactive clusters. To preview their' : 'an inactive cluster. To preview its'} deletion: ${cleanup}`,
+        cleanup: advice`You are still charged for ${clusters.length > 1 ? 'inactive clusters. To check whether they' : 'an inactive cluster. To check whether it'} can be deleted: ${cleanup}`,
       }[kind];
     });
   });

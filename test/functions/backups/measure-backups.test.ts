@@ -17,6 +17,7 @@ const aRegion = (clusters: Readonly<Record<string, ClusterView>> = {}, region = 
   const notes = new Map<string, string>();
   const files = [...manifest.shards, { key: `${manifest.backup}.json` }];
   const ports = {
+    log: { warn: () => {} },
     clock: { now: () => new Date(seen.at) },
     clusters: { read: async (name: string) => clusters[name], remove: async (name: string) => seen.removed.push(name) },
     executions: { status: async () => ({ state: 'ended' }) },
@@ -127,7 +128,7 @@ test('the home Region reports the settings to add while clients are away, and re
 });
 
 test.each([
-  [{}, /not currently affected.*\nNo action is needed/],
+  [{}, /not currently affected.*\nThis page requires no action/],
   [{ outage: {} }, /Resolved: RestoreWouldFail.\ncatalog may be down.*gdf status catalog/],
   [{ outage: { replaced: 'us-east-1' } }, /Resolved: RestoreWouldFail. Clients are not currently affected/],
 ])('a resolved finding says that no action is needed only without an outage: %j', async (incident, words) => {

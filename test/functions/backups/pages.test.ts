@@ -245,7 +245,10 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   ['HELD.*test held|was not checked|did not run|Cause', ending({ ...tested, obstacles: ['o'] })],
   ['test yielded||later|no result', ending(tested, checked({ hasYielded: true }))],
-  ['test passed|passed|No action is needed|RTO: 10 min.*\\nRPO: 2 hours', ending(tested, checked({ measured }))],
+  [
+    'test passed|passed|This page requires no action|RTO: 10 min.*\\nRPO: 2 hours',
+    ending(tested, checked({ measured })),
+  ],
   ['test passed||Data not proven|', ending(tested, checked({ measured: { ...measured, isDataProven: false } }))],
   [
     'still in progress|is not ready|^Wait|last test took 10 min',
@@ -388,12 +391,15 @@ test.each<[string, Page, cache?: typeof catalog]>([
     'ALARM||Repair the cluster|if an empty cache is better than none',
     buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, countedCluster: counted(home, 0) }),
   ],
-  ['OK||No action is needed|', buildFindingsResolvedPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
+  [
+    'OK||This page requires no action|',
+    buildFindingsResolvedPage({ datastore: 'catalog', region: away }, ['NoBackup'], []),
+  ],
   [
     'OK|Cannot confirm.*responding again|fix the credentials|',
     buildCacheRecoveredPage(answering({ isAuthRejected: true })),
   ],
-  ['OK|accepts writes|No action is needed|points to us-east-1.*DATA LOST', buildCacheRecoveredPage(seen)],
+  ['OK|accepts writes|This page requires no action|points to us-east-1.*DATA LOST', buildCacheRecoveredPage(seen)],
   ['OK|not confirmed|gdf status|', buildCacheRecoveredPage({ ...seen, hasUnconfirmed: true })],
   ['OK|catalog.internal cannot reach|to new.host|', buildCacheRecoveredPage(answering({ dns }))],
   [

@@ -55,7 +55,7 @@ test.each<[string, Partial<VerdictFacts>, boolean]>([
   ['has ended', { closedAt: at(3740) }, false],
 ])('if the cooldown %s, the page has the command that ends it: %#', (_, facts, hasCommand) => {
   const { body } = judged(passed, facts);
-  expect([body.includes('gdf acknowledge sessions'), body.includes('No action is needed')]).toEqual([
+  expect([body.includes('gdf acknowledge sessions'), body.includes('This page requires no action')]).toEqual([
     hasCommand,
     !hasCommand,
   ]);

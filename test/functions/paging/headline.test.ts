@@ -157,7 +157,9 @@ const linesOf = (known: Partial<HeadlineInput>, of = sessions): string[] => {
 };
 
 test.each<[string, Partial<HeadlineInput>, RegExp[]]>([
-  ['no task', {}, [/^No action is needed.*gdf status sessions$/]],
+  ['no task', {}, [/^This page requires no action.*gdf status sessions$/]],
+  ['no task, and none remaining', { remaining: [] }, [/^No action is needed.*gdf status sessions$/]],
+  ['a task, and one remaining', { actions: ['Do it.'], remaining: ['Go home.'] }, [/^Do it/, /^Go home/]],
   ['a verdict that is not proof', { clients: { state: 'unknown', detail: 'why' } }, [/^First find out/]],
   ['two open problems', { open: ['A', 'B'] }, [/^Still open: A, B\. See the earlier pages for instructions/]],
   ['a move', { move: done }, [/^Restart your applications/, /Terraform/]],

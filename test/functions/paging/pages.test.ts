@@ -469,7 +469,7 @@ test('a request that nobody approved is not offered again while clients can writ
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
   const page = (availability: Availability) =>
     buildRunOutcomePage({ outcome, state: { run: byHand, assessment: assessmentOf() }, availability });
-  expect(composed(page(served))).toMatchObject({ action: saying(/^No action is needed/), requests: [] });
+  expect(composed(page(served))).toMatchObject({ action: saying(/^This page requires no action/), requests: [] });
   expect(page(unserved).requests).toHaveLength(1);
 });
 

@@ -102,7 +102,7 @@ test.each<Row>([
   [
     'the end of a failed run',
     buildWritableAfterFailurePage({ ...here, availability: served, failure: 'X' }),
-    { action: 'No action is needed', has: 'only if the primary is not where you want it' },
+    { action: 'This page requires no action', has: 'only if the primary is not where you want it' },
   ],
   [
     'the same, with DNS elsewhere',
@@ -237,7 +237,7 @@ const arriving = { dataArriving: { verdict: 'arriving', detail: 'd' }, badSince:
 const declined = { assessment: assessmentOf(), unapproved: { Error: 'ApprovalDeclined' } };
 
 test.each<Row>([
-  ['clients can write again', held(cooling, {}, { availability: served }), { action: 'No action is needed' }],
+  ['clients can write again', held(cooling, {}, { availability: served }), { action: 'This page requires no action' }],
   ['only DNS clients cannot write', held(cooling, {}, { availability: stranded }), { action: forDns }],
   [
     'an operator declined, and DNS is elsewhere',

@@ -44,7 +44,7 @@ test('a record that could not follow a failover is paged once a day, and once wh
     [],
   ]);
   it.ports.records.sets.splice(0, 1, cname);
-  expect((await pagesSentIn(it, 10)).slice(1)).toEqual([expect.stringContaining('No action is needed')]);
+  expect((await pagesSentIn(it, 10)).slice(1)).toEqual([expect.stringContaining('This page requires no action')]);
 });
 
 test('a DNS record that points to a member that was never published is not a conflict', async () => {

@@ -290,7 +290,7 @@ test('a lost journal is rebuilt once every Region reports this one as the primar
   expect(await runReconcilePass(it)).toBe('adopt');
   expect(incidentOf(it)?.epoch).toEqual({ counter: 4, region: west });
   expect(it.pages.map(({ subject }) => subject)).toEqual([expect.stringContaining('JournalBehind resolved')]);
-  expect(it.pages[0]?.body).toContain('No action is needed');
+  expect(it.pages[0]?.body).toContain('This page requires no action');
 });
 
 test('a published epoch that is missing from the journal blocks every change, and operators are notified once', async () => {

@@ -1,0 +1,43 @@
+import { expect, test } from '@jest/globals';
+import { assessObservation } from '../../../functions/health/assess-observation.ts';
+import { checkRecovery } from '../../../functions/reconcile/remaining.ts';
+import { recordOf } from '../../support/readings.ts';
+import { east, instant, now, west } from '../../support/sessions.ts';
+import { intent, observation, seen } from '../../support/standing.ts';
+
+/** A pass in us-west-2, which has taken over at some time. */
+const passWith = (primary: string, { kind = 'promote', action = 'settled', isLocked = false, outage = {} } = {}) => {
+  const parameter = { ...recordOf(primary, 2), promotedAt: instant(now) };
+  const incident = { datastore: 'sessions', intent: intent(2, { kind }), outage };
+  const look = observation({
+    own: seen(primary),
+    other: seen(primary),
+    mine: parameter,
+    theirs: parameter,
+    rest: { incident },
+  });
+  const { evidence, health } = assessObservation(look, undefined);
+  const assessment = { evidence, health: { ...health, availability: { state: 'served' } } };
+  return { observation: look, assessment, action: { kind: action }, isLocked };
+};
+const failback = [{ kind: 'failback', name: 'sessions', to: east }];
+
+test.each([
+  ['lists the failback', passWith(west), { tasks: failback, isElsewhere: false }],
+  ['waits for the old Region to rejoin', passWith(west, { outage: { replaced: east } }), { isElsewhere: false }],
+  ['waits for a run', passWith(west, { isLocked: true }), { isElsewhere: false }],
+  ['waits for a repair', passWith(west, { action: 'hold' }), { isElsewhere: false }],
+  ['stops tracking after a switchover', passWith(west, { kind: 'switchover' }), { tasks: [], isElsewhere: true }],
+  ['reports the end after the failback', passWith(east), { tasks: [], isElsewhere: false }],
+])('the Region that has taken over %s', (_, pass, check) => {
+  expect(checkRecovery(pass, undefined)).toEqual({ ...check, isPaged: false });
+});
+
+test('the page for the old Region counts as the list, although the outage record still names that Region', () => {
+  const pass = passWith(west, { outage: { replaced: east } });
+  expect(checkRecovery(pass, failback)).toMatchObject({ tasks: failback, isPaged: true });
+});
+
+test('a Region that has never taken over has nothing to track', () => {
+  expect(checkRecovery(passWith(east, { kind: 'first' }), undefined)).toBeUndefined();
+});

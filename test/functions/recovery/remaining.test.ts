@@ -1,0 +1,146 @@
+import { expect, test } from '@jest/globals';
+import { type CacheFacts, type DatastoreFacts, listRemaining } from '../../../functions/recovery/remaining.ts';
+import { dayMs, hourMs, minuteMs } from '../../../functions/shared/time.ts';
+import { east, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
+import { intent } from '../../support/standing.ts';
+import { abroad, aDoubt, answered, atHome, catalog, denied, spare, withSpare } from '../backups/a-backup.ts';
+
+const movedAt = instant(now - 2 * hourMs);
+const parameterIn = (region: string, primary = 'host') => ({
+  ...aDoubt.parameter,
+  epoch: { counter: 2, region },
+  primaryRegion: region,
+  primary,
+  promotedAt: movedAt,
+});
+const inBoth = <T>(value: T) => new Map([east, west].map((region) => [region, answered(value)]));
+const journalOf = (region: string, parts = {}, more = {}) => {
+  const move = { from: region === west ? east : west, to: region, calledAt: movedAt, ...parts };
+  return [region, { datastore: 'sessions', intent: intent(2, move), ...more }] as const;
+};
+
+/** The datastore has failed over to this Region, and the other one has rejoined. */
+const failedOverTo = (region: string): DatastoreFacts => ({
+  name: 'sessions',
+  datastore: sessions,
+  parameter: parameterIn(region),
+  groups: inBoth(groupView(region)),
+  published: inBoth(parameterIn(region)),
+  journals: new Map([journalOf(region)]),
+  down: [],
+  isSettled: true,
+  now,
+});
+const inWest = (parts = {}, more = {}) => ({ journals: new Map([journalOf(west, parts, more)]) });
+const pause = (from: number, to: number) => ({
+  gameDayPause: { gameDay: 'a', since: instant(Date.parse(movedAt) + from), until: instant(Date.parse(movedAt) + to) },
+});
+const gameDays = (soak: number, home = east) => ({ datastore: { ...sessions, gameDays: { home, soak } } });
+const failback = [{ kind: 'failback', name: 'sessions', to: east }];
+
+test.each([
+  ['after a failover', {}, failback],
+  ['after a promotion that someone else made', inWest({ kind: 'adopt', from: west }), failback],
+  ['after a switchover', inWest({ kind: 'switchover' }), []],
+  ['after a republication', inWest({ kind: 'adopt', calledAt: instant(now) }), []],
+  ['in its first Region', inWest({}, { intent: undefined }), []],
+  ['during a run or an outage', { isSettled: false }, undefined],
+  ['without a parameter', { parameter: undefined }, undefined],
+  ['after a separation', { parameter: { ...parameterIn(west), separated: true } }, undefined],
+  ["without its primary's journal", { journals: new Map() }, undefined],
+  ['while the cache at home is down', { down: [east] }, undefined],
+  ['until home has copied the parameter', { published: inBoth(parameterIn(east)) }, undefined],
+  ['while a Region does not respond', { groups: inBoth(groupView(west)).set('eu-central-1', denied) }, undefined],
+  ['while ElastiCache is modifying it', { groups: inBoth(groupView(west, 'modifying')) }, undefined],
+  ['until home is a secondary', { groups: inBoth(groupView(east)) }, undefined],
+  ['while the game day that moved it soaks', { ...inWest({}, pause(-1, 0)), ...gameDays(61) }, undefined],
+  ['once that game day should have ended', { ...inWest({}, pause(-1, 0)), ...gameDays(60) }, failback],
+  ['once game days have been turned off', inWest({}, pause(-1, 0)), failback],
+  ['after a failover before a game day', { ...inWest({}, pause(1, 2)), ...gameDays(61) }, failback],
+  ['after a failover after a game day', { ...inWest({}, pause(-2, -1)), ...gameDays(99) }, failback],
+  ['if that is gameDays.home', gameDays(0, west), [{ kind: 'reverse', name: 'sessions', to: east }]],
+])('the tasks of a datastore in us-west-2 %s', (_, facts, tasks) => {
+  expect(listRemaining({ ...failedOverTo(west), ...facts })).toEqual(tasks);
+});
+
+test.each([
+  ['names the Region that it has left', [journalOf(east)], [{ kind: 'reverse', name: 'sessions', to: west }]],
+  ['has none if that Region had only taken over', [journalOf(east), journalOf(west)], []],
+  ['has none after a promotion that someone else made', [journalOf(east, { kind: 'adopt', from: east })], []],
+  ['has none in the view of the Region that it has left', [journalOf(west)], []],
+])('a datastore that has failed over to its home %s', (_, journals, tasks) => {
+  expect(listRemaining({ ...failedOverTo(east), journals: new Map(journals) })).toEqual(tasks);
+});
+
+const [original, restored] = [{ status: 'available' }, { status: 'available', backup: 'catalog-1' }];
+const clustersOf = (...views: (object | undefined)[]) =>
+  [atHome, spare, abroad].map((cluster, index) => ({ ...cluster, view: answered(views[index]) }));
+const backedUp = (agoMs: number) => ({ lastGoodBackup: { backup: 'catalog-2', dataFrom: instant(now - agoMs) } });
+const cacheAtHome: CacheFacts = {
+  name: 'catalog',
+  cache: { ...withSpare, every: '1d' },
+  parameter: { ...parameterIn(east), epoch: { counter: 1, region: east } },
+  clusters: clustersOf(original),
+  ...backedUp(hourMs),
+  isDataSuspect: false,
+  isSettled: true,
+  now,
+};
+const away = (...views: (object | undefined)[]) => ({ parameter: parameterIn(west), clusters: clustersOf(...views) });
+const onSpare = { parameter: parameterIn(east, `master.${spare.id}.sbx001.use1.cache.amazonaws.com`) };
+const task = (kind: string, more = {}) => ({ kind, name: 'catalog', ...more });
+const [goHome, cleanUp] = [task('failback', { to: east }), (...clusters: object[]) => task('cleanup', { clusters })];
+
+test.each([
+  ['that never moved', {}, []],
+  ['whose backup is an hour late', backedUp(dayMs + hourMs), []],
+  ['whose backup is later', backedUp(dayMs + hourMs + 1), [task('backup')]],
+  ["that is a datastore's copy", { parameter: undefined, ...backedUp(2 * dayMs) }, [task('backup')]],
+  ['whose backups are unknown', { lastGoodBackup: undefined }, undefined],
+  ['whose data is suspect', { ...backedUp(2 * dayMs), isDataSuspect: true }, undefined],
+  [
+    'with a restore that clients never used',
+    { clusters: clustersOf(original, undefined, restored) },
+    [cleanUp(abroad)],
+  ],
+  ["beside someone else's cluster", { clusters: clustersOf(original, original, original) }, []],
+  ['with a cluster that is being created', { clusters: clustersOf(original, { status: 'creating' }) }, undefined],
+  ['until a deletion ends', { clusters: clustersOf(original, { ...restored, status: 'deleting' }) }, undefined],
+  ['with a cluster that cannot be read', { clusters: [{ ...abroad, view: denied }] }, undefined],
+  ['after a rollback', { ...onSpare, clusters: clustersOf(original, restored) }, [cleanUp(atHome)]],
+  ['after the clean-up', { ...onSpare, clusters: clustersOf(undefined, restored) }, []],
+  [
+    'until it is backed up after its cutover',
+    { ...onSpare, clusters: clustersOf(undefined, restored), ...backedUp(2 * hourMs + minuteMs) },
+    undefined,
+  ],
+  ['in its recovery Region', away(original, undefined, restored), [goHome, cleanUp(atHome)]],
+  [
+    'there, without settings for a restore at home',
+    { ...away(original, undefined, restored), cache: catalog },
+    [goHome],
+  ],
+  ['there, without its old cluster', away(undefined, undefined, restored), [goHome]],
+  [
+    'there, beside a Global Datastore',
+    away({ ...original, globalReplicationGroupId: 'a' }, undefined, restored),
+    [goHome],
+  ],
+  ['there, without a free ID', away(original, restored, restored), [task('freeId', { clusters: [atHome, spare] })]],
+  [
+    'there, without a spare',
+    {
+      ...away(),
+      cache: { ...catalog, restore: { [east]: {} } },
+      clusters: clustersOf(original, undefined, restored).toSpliced(1, 1),
+    },
+    [task('freeId', { clusters: [atHome] })],
+  ],
+  [
+    'there, after an interrupted move',
+    away(original, { ...restored, backup: 'catalog-2' }, restored),
+    [goHome, cleanUp(atHome)],
+  ],
+])('the tasks of a cache %s', (_, facts, tasks) => {
+  expect(listRemaining({ ...cacheAtHome, ...facts })).toEqual(tasks);
+});

@@ -1,0 +1,104 @@
+import { expect, test } from '@jest/globals';
+import { hourMs, minuteMs } from '../../functions/shared/time.ts';
+import type { Gdf } from '../stage/actors/gdf.ts';
+import { backUpAll, collectIncidents, initDefaults } from '../stage/nights.ts';
+import type { Stage } from '../stage/stage.ts';
+import { away, home, saying, told } from './with-gdf.ts';
+
+const settings = { ...initDefaults, profile: 'economy' } as const;
+const wait = (stage: Stage, minutes: number) => stage.advance(minutes * minuteMs);
+const pagesLike = ({ see }: Stage, subject: RegExp): readonly string[] =>
+  see.pages().flatMap(({ detail }) => (subject.test(String(detail?.subject)) ? String(detail?.message) : []));
+const [list, lastPage] = [/^TO DO/, /the recovery is complete/];
+const commandsIn = (text = ''): readonly string[] => text.match(/gdf (move|cleanup|backup) .*/g) ?? [];
+
+/** Runs the first task in `gdf status`, and the first command that its dry run prints, until none is left. */
+const followStatus = async (stage: Stage, gdf: Gdf['run']): Promise<readonly string[]> => {
+  const [task] = commandsIn((await gdf('gdf status')).text);
+  if (task === undefined) return [];
+  const preview = await gdf(task);
+  const command = commandsIn(preview.text).find((line) => line.split(' ')[1] === task.split(' ')[1]) ?? '';
+  expect([preview, await gdf(command)]).toMatchObject([{ status: 0 }, { status: 0 }]);
+  await wait(stage, 10);
+  return [command, ...(await followStatus(stage, gdf))];
+};
+
+test('after the loss of a Region, the page and gdf status have one list, which leads home and to one last page', () =>
+  told({ ...settings, shape: 'application', ecsServices: true }, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    const incidents = await collectIncidents(stage, async () => {
+      stage.network.blackout(home);
+      await wait(stage, 5);
+      await gdf('gdf approve --all');
+      await gdf('gdf restore --all');
+      await wait(stage, 20);
+      expect(pagesLike(stage, list)).toEqual([]);
+      stage.network.heal(home);
+      await wait(stage, 25);
+      const status = await gdf('gdf status');
+      expect(status).toMatchObject(saying(0, /gdf move catalog legacy sessions --region us-east-1 --dry-run/));
+      expect(pagesLike(stage, list).map(commandsIn)).toEqual([commandsIn(status.text)]);
+      expect(await followStatus(stage, gdf)).toEqual([
+        'gdf move catalog legacy sessions --region us-east-1 --keep-writing --by ada',
+        'gdf cleanup catalog-use1 catalog-usw2 legacy-use1 legacy-usw2',
+      ]);
+    });
+    expect(pagesLike(stage, lastPage)).toEqual([expect.stringMatching(/catalog, legacy, sessions are in their home/)]);
+    expect(incidents.filter(({ key }) => key.includes('LEDTO'))).toHaveLength(1);
+    expect(incidents.filter(({ resolvedAt }) => !Number.isFinite(resolvedAt))).toEqual([]);
+  }));
+
+test('a team that stays in the other Region is reminded once, and is not woken', () =>
+  told(settings, async (stage, gdf) => {
+    stage.network.blackout(home);
+    await wait(stage, 5);
+    await gdf('gdf approve sessions');
+    await wait(stage, 10);
+    const incidents = await collectIncidents(stage, async () => {
+      stage.network.heal(home);
+      await wait(stage, 10);
+      const task = 'gdf move sessions --region us-east-1 --dry-run';
+      expect(pagesLike(stage, /rejoined/).map(commandsIn)).toEqual([[task]]);
+      expect(await gdf('gdf status')).toMatchObject(saying(0, new RegExp(`cooldown.*${task}`, 's')));
+      await stage.advance(13 * hourMs);
+    });
+    expect(pagesLike(stage, list)).toEqual([expect.stringContaining('You will not be reminded again')]);
+    expect(incidents).toEqual([]);
+    expect(await followStatus(stage, gdf)).toHaveLength(1);
+    expect(pagesLike(stage, lastPage)).toHaveLength(1);
+  }));
+
+test('the page that ends an outage names a restored cluster that clients never used', () =>
+  told({ ...settings, shape: 'isolated' }, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    stage.network.blackout(home);
+    await wait(stage, 5);
+    await gdf(`gdf restore catalog --region ${away}`);
+    stage.network.heal(home);
+    await wait(stage, 5);
+    expect(pagesLike(stage, /^OK: catalog in us-west-2, outage/).map(commandsIn)).toEqual([
+      ['gdf cleanup catalog-usw2 --dry-run'],
+    ]);
+    expect(await followStatus(stage, gdf)).toEqual(['gdf cleanup catalog-usw2']);
+    expect([list, lastPage].map((subject) => pagesLike(stage, subject).length)).toEqual([0, 1]);
+  }));
+
+test('the last page waits while the clusters cannot be read, and is sent again if SNS rejects it', () =>
+  told({ ...settings, shape: 'spares' }, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await gdf('gdf restore catalog --fresh');
+    await wait(stage, 25);
+    expect(pagesLike(stage, list).map(commandsIn)).toEqual([['gdf cleanup catalog-use1 --dry-run']]);
+    const fail = (service: 'elasticache' | 'sns') =>
+      stage.faults.add({ function: 'MeasureBackups', service }, { kind: '500-before' });
+    const allowReads = fail('elasticache');
+    await followStatus(stage, gdf);
+    const allowPages = fail('sns');
+    expect(pagesLike(stage, lastPage)).toEqual([]);
+    allowReads();
+    await wait(stage, 6);
+    expect(pagesLike(stage, lastPage)).toEqual([]);
+    allowPages();
+    await wait(stage, 11);
+    expect(pagesLike(stage, lastPage)).toHaveLength(1);
+  }));
