@@ -1,7 +1,8 @@
+import type { Availability } from '../contract/availability.ts';
 import type { ActiveAlert, FailoverBlocker, ReconcileMemory } from '../contract/journal.ts';
 import { truncateLine } from '../contract/sanitise-line.ts';
 import type { IncidentRole } from '../contract/shared-incidents.ts';
-import { dayMs, getTimestampAgeMs, hourMs, minuteMs } from '../shared/time.ts';
+import { getTimestampAgeMs, hourMs, minuteMs } from '../shared/time.ts';
 import {
   getAlertName,
   getPagingDelay,
@@ -11,16 +12,14 @@ import {
   type Problem,
   withoutRegion,
 } from './problem.ts';
+import { getWaitRange, isReminderDue } from './reminders.ts';
 
 /**
  * The active alerts that the notifier keeps between passes, and the decisions that are based on them. Everything here
  * is pure.
  */
 
-/**
- * A page is repeated at this interval while its cause persists, whether that is an outage, a difference, a failing
- * `Reconcile` or a restore.
- */
+/** The page about an outage, a failing `Reconcile` or a restore is repeated at this interval while that persists. */
 export const repeatMs = hourMs;
 /**
  * After a problem has been absent for this long, its paging delay starts over. Its incident stays open until it is
@@ -40,10 +39,16 @@ interface AlertReview<T> {
   readonly resolved: readonly ActiveAlert[];
 }
 
+interface PassFindings<T> {
+  readonly problems: readonly T[];
+  readonly now: Date;
+  readonly availability?: Availability | undefined;
+}
+
 /** Updates the active alerts with the problems that a pass found. */
 export const reviewAlerts = <T extends Problem>(
   previousAlerts: readonly ActiveAlert[],
-  { problems, now }: { readonly problems: readonly T[]; readonly now: Date },
+  { problems, now, availability }: PassFindings<T>,
 ): AlertReview<T> => {
   const getAgeMs = (instant: string): number => getTimestampAgeMs(instant, now.getTime());
   const isRecent = ({ lastSeenAt }: ActiveAlert): boolean => getAgeMs(lastSeenAt) < resetAfterMs;
@@ -77,7 +82,9 @@ export const reviewAlerts = <T extends Problem>(
     const detail = truncateLine(problem.detail, maxDetailLength);
     const pagedAt =
       getProblemDefinition(problem).isEvent && existing?.detail !== detail ? undefined : existing?.pagedAt;
-    const wasPaged = pagedAt !== undefined && getAgeMs(pagedAt) < (isPagedDaily(problem) ? dayMs : repeatMs);
+    const wasPaged =
+      pagedAt !== undefined &&
+      !isReminderDue({ since: firstSeenAt, pagedAt, now: now.getTime() }, getWaitRange(problem, availability));
     const incident = existing?.incident;
     const entry = {
       reason,

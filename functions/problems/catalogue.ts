@@ -18,6 +18,11 @@ export interface ProblemDefinition {
    * problem is only a warning.
    */
   readonly blocksFailover?: true;
+  /**
+   * The difference does not itself misdirect clients or put writes at risk, so its reminders back off while they can
+   * write.
+   */
+  readonly allowsWrites?: true;
   /** The problem may be transient, so it is only paged after this time. */
   readonly afterMs?: number;
   /**
@@ -74,7 +79,7 @@ const replicationProblem = {
   recurrenceWindowMs: 5.5 * minuteMs,
 } as const satisfies ProblemDefinition;
 
-/** Problems in which the published state differs from reality. Each opens an incident and is paged every hour. */
+/** Problems in which the published state differs from reality. Each opens an incident. Most are paged every hour. */
 export const differences = {
   OutageIgnored: {
     summary: 'no failover will start because automation is off',
@@ -173,6 +178,7 @@ export const differences = {
     action: 'Open its execution, and stop it if it is not making progress.',
     changed: 'It blocks other runs until one minute after it ends.',
     blocksFailover: true,
+    allowsWrites: true,
   },
   NotFollowing: {
     summary: 'the parameter in one Region does not point to the primary',
@@ -206,6 +212,7 @@ export const differences = {
     action: 'Correct or delete the automation switch. Until it can be read, automation is off.',
     afterMs: transientMs,
     causes: 'nothing',
+    allowsWrites: true,
   },
   Unreadable: {
     summary: 'ElastiCache or Parameter Store cannot be read in this Region',
@@ -213,6 +220,7 @@ export const differences = {
     blocksFailover: true,
     afterMs: transientMs,
     causes: 'nothing',
+    allowsWrites: true,
   },
   PublicationFailed: {
     summary: 'the parameter could not be updated',
@@ -259,6 +267,7 @@ export const differences = {
       'Delete the flag with the command in the page. While it is raised, clients will stay in this Region after the next failover.',
     blocksFailover: true,
     afterMs: flagDelayMs,
+    allowsWrites: true,
   },
   Superseded: {
     summary: 'a newer endpoint is already published',
@@ -275,6 +284,7 @@ export const differences = {
     action:
       'If the secret is missing a field, add it. Otherwise repair the stack: a normal deployment does not revert manual changes.',
     blocksFailover: true,
+    allowsWrites: true,
   },
   RestartStuck: {
     summary: 'an ECS service is not picking up the new endpoint',
@@ -303,8 +313,8 @@ export const differences = {
 } as const satisfies Record<string, ProblemDefinition>;
 
 /**
- * Problems that would hinder the next failover, most serious first. Each is paged once a day, and opens an incident if
- * it is a blocker.
+ * Problems that would hinder the next failover, most serious first. A blocker opens an incident and is paged once a
+ * day. The reminders of the others back off to once a week.
  */
 export const findings = {
   Separated: {

@@ -21,7 +21,7 @@ export const bounds = {
   takeover: 4 * 60_000,
   /** Time from a host change until an unfinished rollout is paged: 15 minutes plus a few `Restart` passes. */
   rollout: 19 * 60_000,
-  /** The product pages again after an hour if a difference persists. */
+  /** The product pages again after an hour while a datastore is down or its clients may be misdirected. */
   silence: 75 * 60_000,
   /** The period of alarm history that the product reads. */
   alarmHistory: 3_600_000,

@@ -3,7 +3,7 @@ import { checkAll, describeViolation, type Violation } from '../../sandbox/check
 import type { SimulationRun } from '../simulation/run-record.ts';
 import type { Scenario } from './stage.ts';
 
-/** While a difference lasts, operators are paged again every hour (`functions/paging/repeat.ts`). */
+/** While clients may be misdirected, operators are paged again every hour (`functions/problems/reminders.ts`). */
 const PAGED_WITHIN_MS = 65 * 60_000;
 
 /**

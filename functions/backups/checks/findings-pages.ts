@@ -39,7 +39,7 @@ export const buildFindingsPage = (context: PageContext, problem: PersistentFindi
       ...findings.map((finding, index) =>
         parseStoredAdvice(index === 0 ? withFullStop(finding.detail) : formatRestoreFinding(finding)),
       ),
-      'This page repeats daily.',
+      `This page repeats ${wouldRestoreFail ? 'daily' : 'after a day, and then less often'}.`,
     ],
     requests:
       wouldRestoreFail && isConfigured

@@ -227,6 +227,7 @@ export const toActiveAlerts = (
     )
     .map(([reason, [first]]) => ({
       reason,
+      firstSeenAt: first?.since,
       lastSeenAt: lastPassAt,
       pagedAt: first?.pagedAt,
       incident: first?.incident,

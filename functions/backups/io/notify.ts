@@ -71,7 +71,7 @@ interface CutoverContext {
 const maxCutoverDelayMs = 2.5 * minuteMs;
 
 /**
- * Pages once when clients have moved to another Region's cluster. Pages every hour while they cannot write, and once
+ * Pages once when clients have moved to another Region's cluster. Pages repeatedly while they cannot write, and once
  * when they can write again.
  */
 export const pageAvailability = async (

@@ -4,10 +4,17 @@ import type { Region } from '../../contract/region.ts';
 import type { ClusterInUse } from '../../contract/restore.ts';
 import { listPagesSinceEnd, trackOutage, wasEndPaged } from '../../paging/outage-log.ts';
 import { isPageDue } from '../../paging/repeat.ts';
+import { hourlyToDaily, isReminderDue } from '../../problems/reminders.ts';
 import { getTimestampAgeMs, minuteMs } from '../../shared/time.ts';
 import { getClusterCondition, toClusterInUse } from '../advice/condition.ts';
 import type { CacheAvailability } from './observation.ts';
-import { findUnreportedSeverity, getCacheSeverity, isRegionOutage, trackCacheSeverity } from './severity.ts';
+import {
+  findUnreportedSeverity,
+  getCacheSeverity,
+  isRegionOutage,
+  severities,
+  trackCacheSeverity,
+} from './severity.ts';
 
 /** A cluster that recovers automatically does so within this time, so no page is sent earlier. */
 const minOutageMs = 3 * minuteMs;
@@ -44,7 +51,10 @@ export interface OutagePlan {
   readonly escalation?: number | undefined;
 }
 
-/** Plans a page every hour while clients cannot write, and one page when they can write again. */
+/**
+ * Plans a page every hour while clients cannot write, and one page when they can write again. The reminders about a
+ * deleted cluster back off, because it may have been retired.
+ */
 export const planOutage = (
   from: Outage | undefined,
   { localRegion, published, availability, run, stopped, movedAt, now, startedAt = now }: OutageCheck,
@@ -77,7 +87,7 @@ export const planOutage = (
     delayMs,
     now,
   });
-  return isSecondPage && run ? { to: tracked } : planOutagePage(tracked, { stopped, delayMs, now });
+  return isSecondPage && run ? { to: tracked } : planOutagePage(tracked, { availability, stopped, delayMs, now });
 };
 
 /** Whether the recovery Region has the clients' Region's own evidence that the cache is down. */
@@ -138,7 +148,12 @@ const withTimeout = (outage: Outage, { timeout }: CacheAvailability): Outage => 
 
 const planOutagePage = (
   to: Outage,
-  { stopped, delayMs, now }: Pick<OutageCheck, 'stopped' | 'now'> & { readonly delayMs: number },
+  {
+    availability,
+    stopped,
+    delayMs,
+    now,
+  }: Pick<OutageCheck, 'availability' | 'stopped' | 'now'> & { readonly delayMs: number },
 ): OutagePlan => {
   const { cause, told: pagesSent, downSince } = to;
   // `trackOutage` sets `downSince` for every failed check.
@@ -153,7 +168,13 @@ const planOutagePage = (
   const opensNewIncident =
     escalation !== undefined || unreportedChanges.some((time) => now - Date.parse(time) >= delayMs);
   // The hourly page would report the change before it has persisted, and without opening a new incident.
-  const isUpdatePending = unreportedChanges.length > 0 && listPagesSinceEnd(to).some(({ topic }) => topic === 'began');
-  const isDue = now - since >= delayMs && (opensNewIncident || (!isUpdatePending && isPageDue(to, 'began', now)));
+  const pagedAt = listPagesSinceEnd(to).findLast(({ topic }) => topic === 'began')?.at;
+  const isUpdatePending = unreportedChanges.length > 0 && pagedAt !== undefined;
+  // A deletion has the highest severity, so `worst` says when it was found.
+  const isRoutinePageDue =
+    availability.isDeleted && pagedAt && to.worst?.gravity === severities.deleted
+      ? isReminderDue({ since: to.worst.since, pagedAt, now }, hourlyToDaily)
+      : isPageDue(to, 'began', now);
+  const isDue = now - since >= delayMs && (opensNewIncident || (!isUpdatePending && isRoutinePageDue));
   return isDue ? { to, page: { topic: 'began', since, opensNewIncident }, escalation } : { to };
 };

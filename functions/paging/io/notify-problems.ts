@@ -1,3 +1,4 @@
+import type { Availability } from '../../contract/availability.ts';
 import type { ActiveAlert, ReconcileMemory } from '../../contract/journal.ts';
 import type { Ports } from '../../ports.ts';
 import {
@@ -18,6 +19,8 @@ import { createProblemPager, type ProblemPagerInput } from './problem-pager.ts';
 interface NotifierInput<T extends Problem> extends ProblemPagerInput<T> {
   readonly problems: readonly T[];
   readonly activeAlerts: readonly ActiveAlert[] | undefined;
+  /** Without it, the reminders of every difference stay hourly. */
+  readonly availability?: Availability;
   /** Stores the active alerts. It may skip the write if nothing has changed. */
   readonly saveAlerts: (alerts: readonly ActiveAlert[]) => Promise<void>;
   /**
@@ -43,6 +46,7 @@ export const notifyProblems = async <T extends Problem>(
   {
     problems,
     activeAlerts: previousAlerts = [],
+    availability,
     saveAlerts,
     buildResolutionPage: buildResolvedPage,
     endPagedAt,
@@ -55,7 +59,7 @@ export const notifyProblems = async <T extends Problem>(
     due: dueProblems,
     resolved: resolvedAlerts,
     activeAlerts: reviewedAlerts,
-  } = reviewAlerts(previousAlerts, { problems, now });
+  } = reviewAlerts(previousAlerts, { problems, now, availability });
   let alerts = reviewedAlerts;
   await saveAlerts(alerts);
   const { send, hasLostIncident } = createProblemPager(pager, pagerInput, reviewedAlerts);

@@ -42,7 +42,7 @@ export const escalateStandbyLoss = async (ports: ReadPorts, pass: PassInput): Pr
     ...review.activeAlerts.find((alert) => standbyProblem && alert.reason === getAlertName(standbyProblem)),
   };
   if (since === undefined) return problems;
-  // By the time the daily reminder is due, the journal has dropped the outages that opened an incident.
+  // By the time a reminder is due, the journal has dropped the outages that opened an incident.
   const wasReported = config.fewerWakes === 'grouped' && (pass.isReplaced || pagedAt >= since);
   if (wasReported || (await isLossReported(ports, { ...pass, since }))) return problems;
   return problems.map((problem) => (problem === standbyProblem ? { ...problem, opensIncident: true } : problem));

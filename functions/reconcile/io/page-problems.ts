@@ -49,6 +49,7 @@ export const pageProblems = async (
       isReplaced: isOnlyStandbyReplaced(observation),
     }),
     activeAlerts: alerts,
+    availability,
     saveAlerts: createAlertStore(ports.journal, { stored, state: buildPassState(pass) }),
     buildPage: (problem) => buildProblemPage({ ...context, outage }, problem),
     buildResolutionPage:

@@ -79,7 +79,7 @@ test.each([
   expect(seen.removed).toEqual(removed);
 });
 
-test('a cluster that cannot be deleted is paged after two hours, every day, and when it is gone', async () => {
+test('a cluster that cannot be deleted is paged after two hours, a day later, and when it is gone', async () => {
   const clusters: Record<string, ClusterView> = { [id]: { ...ours, status: 'available' } };
   const { ports, seen, turnsFor } = aRegion(clusters);
   ports.clusters.remove = refuse;
@@ -145,4 +145,12 @@ test('a check that failed is repeated in the next pass', async () => {
   ports.prerequisites.versions = refuse;
   await turnsFor(15 * minuteMs);
   expect([seen.ages.length, seen.pages]).toEqual([3, []]);
+});
+
+test('the reminders about a cluster that cannot be deleted back off', async () => {
+  const { ports, seen, turnsFor } = aRegion({ [id]: { ...ours, status: 'available' } });
+  ports.clusters.remove = refuse;
+  // After 2, 26, 50 and 75 hours. The next is due after 113.
+  await turnsFor(110 * hourMs);
+  expect(seen.pages).toHaveLength(4);
 });

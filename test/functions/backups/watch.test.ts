@@ -456,3 +456,20 @@ test('an outage that has ended leaves no unknown incident', () => {
     false,
   );
 });
+
+test.each([
+  ['a deleted cluster back off', 'd'.repeat(420), [3, 63, 123, 185, 278, 417]],
+  ['a failed cluster stay hourly', 'x'.repeat(310), [3, 63, 123, 183, 243, 303]],
+  ['a cluster start over when it is deleted', 'x'.repeat(250) + 'd'.repeat(70), [3, 63, 123, 183, 243, 253, 313]],
+  ['a deleted cluster are hourly once it exists again', 'd'.repeat(250) + 'x'.repeat(70), [3, 63, 123, 185, 250, 310]],
+])('the reminders about %s', (_, minutes, expected) => {
+  let outage: Outage | undefined;
+  const pagedIn = [...minutes].flatMap((letter, minute) => {
+    const availability = { ...served, ...checks[letter as keyof typeof checks] };
+    const at = now.getTime() + minute * minuteMs;
+    const { to, page } = planOutage(outage, { localRegion: home, published: home, availability, now: at });
+    outage = page ? recordOutagePage(to, { ...page, now: at }) : to;
+    return page ? [minute] : [];
+  });
+  expect(pagedIn).toEqual(expected);
+});

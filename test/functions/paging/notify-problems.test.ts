@@ -67,7 +67,7 @@ const runStory = async (minutes: string, endPagedIn?: number): Promise<string> =
 
 test.each<[rule: string, minutes: string, sent: string, endPagedIn?: number]>([
   ['a difference is paged immediately, and every hour', 'A'.repeat(122), '0 A, 60 A, 120 A'],
-  ['a finding is paged once a day', 'd'.repeat(25 * 60), '0 NobodyIsPaged, 1440 NobodyIsPaged'],
+  ['a blocker is paged once a day', 'd'.repeat(25 * 60), '0 NobodyIsPaged, 1440 NobodyIsPaged'],
   ['the resolution is paged once, in the third pass without the problem', 'A------', '0 A, 3 A resolved'],
   ['a problem that recurs after its resolution is new', 'A---A', '0 A, 3 A resolved, 4 A'],
   ['alternating differences are each paged once', 'AB'.repeat(20), '0 A, 1 B'],

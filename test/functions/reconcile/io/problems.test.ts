@@ -268,3 +268,10 @@ test('the end of an outage is reported once, even if a difference was resolved b
   expect(ends).toMatchObject([{ subject: expect.stringContaining('outage at') }]);
   expect(it.resolved).toEqual(['failover/sessions/us-west-2/DIFFERENCE/OutageIgnored']);
 });
+
+test('while clients can write, the reminders about an unreadable switch back off', async () => {
+  const it = calm();
+  setAutomationSwitch('maintenance')(it);
+  await minutes(it, 260);
+  expect(subjects(it).filter((subject) => subject === 'SwitchUnreadable')).toHaveLength(4);
+});
