@@ -51,6 +51,8 @@ export const Backup = z
     skipAt: Instant.optional(),
     /** The reason that neither Region takes a backup. */
     refusal: z.string().optional(),
+    /** The ID of the cluster that clients use, if it does not exist and its outage has an open incident. */
+    deletedCluster: z.string().optional(),
     /**
      * The cluster that clients use. Absent if that cluster is in another Region, because backups are only taken there.
      */

@@ -32,7 +32,8 @@ export const closeBackup =
     const { backup, cache = 'a cache', error } = state;
     if (!backup) {
       const run = { workflow: names.backup, cache, region, execution, error };
-      const rejection = await pageRejectedRun({ pager }, { ...run, resolvedBy: 'backup' });
+      // A backup that cannot start on any scheduled run is a single problem.
+      const rejection = await pageRejectedRun({ pager }, { ...run, resolvedBy: 'backup', occasion: 'backup' });
       return withSummary('The backup could not start.', rejection);
     }
     // AWS may respond in an unforeseen way for this kind of cache, and its snapshot may then be the only backup.

@@ -10,7 +10,7 @@ import { evaluateCacheParameters, readRegionClusters, resolveRecord } from '../b
 import { findCutoverHistory, recoverLostParameter } from '../backups/io/recover-parameter.ts';
 import { touchCluster } from '../backups/io/touch-cluster.ts';
 import { findLocalCluster } from '../backups/parameter/local-cluster.ts';
-import { findTrustedParameter } from '../backups/parameter/trust.ts';
+import { findTrustedParameter, isClusterAbsent } from '../backups/parameter/trust.ts';
 import { chooseBackupRegion, getClientsRegion, hasCurrentData } from '../backups/take/backup-source.ts';
 import { findBackedUpDatastore, listBackupSources } from '../contract/backup-clusters.ts';
 import { type Backup, BackupRequest } from '../contract/backup-run.ts';
@@ -27,8 +27,10 @@ import type { Settings } from '../contract/settings.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
+import { listOpenIncidents } from '../paging/incidents.ts';
+import { isOngoing } from '../paging/outage-log.ts';
 import type { Ports } from '../ports.ts';
-import { valueOrUndefined } from '../shared/call-result.ts';
+import { attempt, valueOrUndefined } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 import { selectEndpoints } from '../state/compatible-mode.ts';
 import { readPublished } from '../state/io/read-published.ts';
@@ -83,7 +85,7 @@ const readSource = async (
   ports: HandlerPorts,
   { config }: Settings,
   cacheEntry: LocalCache,
-): Promise<Pick<Backup, 'source' | 'refusal'>> => {
+): Promise<Pick<Backup, 'source' | 'refusal' | 'deletedCluster'>> => {
   const { localRegion, name, cache } = cacheEntry;
   const datastoreName = findBackedUpDatastore(config, cache);
   const datastore = datastoreName === undefined ? undefined : config.datastores[datastoreName];
@@ -99,6 +101,8 @@ const readSource = async (
   if (backupRegion !== localRegion || id === undefined) return {};
 
   const result = await ports.topology.readMember(localRegion, id);
+  if (isClusterAbsent(result) && (await hasOutageIncident(ports, name)))
+    return { refusal: `${id} does not exist.`, deletedCluster: id };
   if (result.outcome !== 'answered') throw new BackupFailed(`${id} could not be read: ${result.detail}`);
   const member = result.value;
   // All other keys may expire before a restore. The heartbeat then shows whether AWS loaded anything.
@@ -119,6 +123,12 @@ const readSource = async (
   const [{ cluster }, { port }] = [selectEndpoints(member, parameter), member];
   const contents = { ...sumShardContents(shards), ...(shards.some((shard) => shard.beat) && { hasHeartbeat: true }) };
   return { source: { replicationGroupId: id, cluster, port, replicas, contents } };
+};
+
+/** A journal that cannot be read is no evidence, so the backup then opens its own incident. */
+const hasOutageIncident = async ({ journal }: HandlerPorts, name: string): Promise<boolean> => {
+  const outage = valueOrUndefined(await attempt(() => journal.readIncident(name)))?.outage;
+  return outage !== undefined && isOngoing(outage) && listOpenIncidents(outage).length > 0;
 };
 
 /**

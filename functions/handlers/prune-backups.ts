@@ -25,7 +25,8 @@ export const pruneBackups =
   async ({ state: { backup } }: BackupInput): Promise<PruneResult> => {
     const cache = getBackedUpCache(settings.config, backup.cache);
     const isScheduled = backup.skipAt !== undefined;
-    if (!isScheduled) return { removed: [] };
+    // Whoever deleted the cluster may be about to roll back to an old backup.
+    if (!isScheduled || backup.deletedCluster) return { removed: [] };
 
     const { config, region } = settings;
     const ids = [

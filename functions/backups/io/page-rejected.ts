@@ -20,12 +20,14 @@ interface RejectedRun {
   /** The cutover that the run would have made. */
   readonly move?: PageMove | undefined;
   readonly resolvedBy: Recovery | undefined;
+  /** Runs with the same value share an incident. By default, each has its own. */
+  readonly occasion?: string;
 }
 
 /** Pages a run that failed in its first step, and returns the execution's output. */
 export const pageRejectedRun = async (
   { pager }: Pick<Ports, 'pager'>,
-  { workflow, cache, region, execution, error, request, move, resolvedBy }: RejectedRun,
+  { workflow, cache, region, execution, error, request, move, resolvedBy, occasion }: RejectedRun,
 ) => {
   const reason = error ? describeCaughtError(error) : 'no error was reported';
   if (!isGdfDryRun(parseExecutionName(execution)))
@@ -38,6 +40,7 @@ export const pageRejectedRun = async (
       clients: { state: 'unchecked' },
       move,
       resolvedBy,
+      occasion,
       action: advice`Nothing was changed. ${getRemedy(error?.Error ?? '') ?? 'Start it again.'}`,
       facts: [reason],
       requests: [

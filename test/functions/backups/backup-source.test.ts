@@ -6,9 +6,10 @@ import { getTestClusterId } from '../../../functions/contract/backup-clusters.ts
 import type { Page } from '../../../functions/contract/page.ts';
 import { closeBackup } from '../../../functions/handlers/close-backup.ts';
 import { openBackup } from '../../../functions/handlers/open-backup.ts';
+import { pruneBackups } from '../../../functions/handlers/prune-backups.ts';
 import { takeSnapshot } from '../../../functions/handlers/take-snapshot.ts';
 import { messageOf } from '../../support/printed.ts';
-import { aDoubt, ago, answered, away, catalog, home, manifest, now } from './a-backup.ts';
+import { aDoubt, ago, answered, away, catalog, denied, home, manifest, now } from './a-backup.ts';
 
 const third = 'eu-central-1';
 
@@ -100,4 +101,42 @@ test('a cache is backed up in the Region that the highest trusted epoch points t
   expect(getClientsRegion(confirmed, inDns(0))).toBe('us-east-1');
   expect(getClientsRegion(confirmed, inDns(2))).toBe('us-west-2');
   expect(() => getClientsRegion([aDoubt], { home })).toThrow('cannot determine');
+});
+
+const absent = { ...denied, code: 'ReplicationGroupNotFoundFault' };
+const paged = { since: ago(0), downSince: ago(0), told: [], incidents: ['ALARM'], revision: 1 };
+
+test.each([
+  [true, 'the cluster does not exist, and its outage has an incident', absent, async () => ({ outage: paged })],
+  [false, 'the cluster cannot be read', denied, async () => ({ outage: paged })],
+  [false, 'no outage is recorded', absent, async () => ({})],
+  [false, 'the outage has no incident', absent, async () => ({ outage: { ...paged, incidents: [] } })],
+  [false, 'the outage has ended', absent, async () => ({ outage: { ...paged, servedSince: ago(0) } })],
+  [false, 'the journal cannot be read', absent, () => Promise.reject(new Error('down'))],
+])('a failed backup leaves the incident to the outage: %s, if %s', async (isQuiet, _, member, readIncident) => {
+  const pages: Page[] = [];
+  const ports = {
+    clock: { now: () => now },
+    bus: { emit: async () => {} },
+    journal: { readIncident, readNote: async () => undefined },
+    parameters: { read: async () => answered(undefined) },
+    topology: { readMember: async () => member },
+    pager: { page: async (page: Page) => pages.push(page), resolveRecovered: async () => {} },
+  } as never;
+  const settings = { config: { ...config, backups: { catalog } }, region: home };
+  const input = { request: { cache: 'catalog', scheduledAt: ago(0) }, execution: { startedAt: ago(0) } } as never;
+  const state = await openBackup(
+    ports,
+    settings,
+  )(input).then(
+    (backup) => ({ backup }),
+    ({ name }: Error) => ({ cache: 'catalog', error: { Error: name } }),
+  );
+  // These ports cannot list or delete a backup.
+  if ('backup' in state) expect(await pruneBackups(ports, settings)({ state })).toEqual({ removed: [] });
+  await closeBackup(ports, settings)({ state, execution: 'arn' });
+  const [{ body, pager }] = pages.map((page) => messageOf(page)) as [ReturnType<typeof messageOf>];
+  expect([pager.toOpen, body.includes('remove it from the configuration')]).toEqual(
+    isQuiet ? [undefined, true] : [{ key: `failover/catalog/${home}/FAILED/backup`, closedBy: 'backup' }, false],
+  );
 });
