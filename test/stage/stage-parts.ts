@@ -111,6 +111,8 @@ export interface People {
   readonly promote: (region: string) => Promise<void>;
   readonly disassociate: (region: string) => Promise<void>;
   readonly deleteCluster: (site: Site) => Promise<void>;
+  /** Deletes the files of all backups and copies in a Region. */
+  readonly deleteBackups: (region: string) => Promise<void>;
   /** Starts creating a replication group without data, as Terraform does when it replaces one. */
   readonly createEmptyCluster: (site: Site) => Promise<void>;
   /**

@@ -6,7 +6,7 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { getClusterCondition } from '../advice/condition.ts';
 import { isDeleted } from '../advice/next-step.ts';
-import type { ObservedCacheOutage } from './observed-outage.ts';
+import { lacksGoodBackup, type ObservedCacheOutage } from './observed-outage.ts';
 
 /*
  * Some outages can only end with an empty cache. Their pages say so, and the `DATA LOST` page then continues the
@@ -19,9 +19,8 @@ type OutageFacts = Pick<ObservedCacheOutage, 'name' | 'inUse' | 'availability' |
 export const describeExpectedLoss = (facts: OutageFacts): readonly Advice[] => {
   const cause = findCause(facts);
   if (!cause) return [];
-  const hasNoBackup = facts.backup?.outcome === 'answered' && !facts.backup.value;
   const load = advice`If the cache comes back empty, add the keys from the last good backup: ${gdfCommand('load', facts.name)}`;
-  return hasNoBackup ? [cause] : [cause, load];
+  return lacksGoodBackup(facts) ? [cause] : [cause, load];
 };
 
 const findCause = ({ inUse, availability, used, run }: OutageFacts): string | undefined => {

@@ -55,3 +55,7 @@ export const isClientRegionUnreachable = ({
   availability,
 }: Pick<ObservedCacheOutage, 'localRegion' | 'inUse' | 'availability'>): boolean =>
   inUse.region !== localRegion && availability.isRegionUnresponsive;
+
+/** Whether the Region that sends the page has read its backups, and found no good one. */
+export const lacksGoodBackup = ({ backup }: Pick<RecoveryOptions, 'backup'>): boolean =>
+  backup?.outcome === 'answered' && !backup.value;

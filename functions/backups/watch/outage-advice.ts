@@ -36,7 +36,7 @@ import { getIdIfAmbiguous } from '../clusters.ts';
 import { buildDeleteCommand, introduceDeletion, listDeletionSteps } from '../deletion.ts';
 import { type CountedCluster, formatKeyCount, isEmpty } from '../restore/compare-clusters.ts';
 import { describeOrigin, getResumeOptions } from '../restore/empty.ts';
-import { isClientRegionUnreachable, type ObservedCacheOutage } from './observed-outage.ts';
+import { isClientRegionUnreachable, lacksGoodBackup, type ObservedCacheOutage } from './observed-outage.ts';
 
 interface AdviceInput extends Omit<ObservedCacheOutage, 'restoreTarget'> {
   /** The active cluster's Region. */
@@ -102,20 +102,7 @@ const adviceByStep: Readonly<Record<CacheStep, (input: AdviceInput) => Guidance>
     };
   },
   AwaitCluster: () => ({ facts: [] }),
-  ChooseBackup: ({ name, inUse, published }) => ({
-    facts: [
-      'If it was deleted for a rollback, specify the backup that was chosen. The latest one may contain the bad data.',
-      advice`To list the backups, run: ${gdfCommand('backups', name)}`,
-    ],
-    // A colleague may be waiting to restore an older backup, so the page suggests only a dry run.
-    requests: [
-      {
-        ...buildRestoreDryRunRequest(name, published, `To choose a backup, once ${inUse.id} is gone`),
-        purpose: 'ChooseBackup',
-        condition: 'once',
-      },
-    ],
-  }),
+  ChooseBackup: (input) => (lacksGoodBackup(input) ? adviseRecreating(input) : adviseChoosingBackup(input)),
   RestoreInPlace: ({ name, published }) => ({
     facts: [noAutomaticRestore],
     requests: [buildRestoreDryRunRequest(name, published, 'To check the restore and see its steps')],
@@ -166,6 +153,27 @@ const adviceByStep: Readonly<Record<CacheStep, (input: AdviceInput) => Guidance>
     requests: listRestoreRequests(name, targetRegion),
   }),
 };
+
+const adviseChoosingBackup = ({ name, inUse, published }: AdviceInput): Guidance => ({
+  facts: [
+    'If it was deleted for a rollback, specify the backup that was chosen. The latest one may contain the bad data.',
+    advice`To list the backups, run: ${gdfCommand('backups', name)}`,
+  ],
+  // A colleague may be waiting to restore an older backup, so the page suggests only a dry run.
+  requests: [
+    {
+      ...buildRestoreDryRunRequest(name, published, `To choose a backup, once ${inUse.id} is gone`),
+      purpose: 'ChooseBackup',
+      condition: 'once',
+    },
+  ],
+});
+
+/** Even `--empty` needs a backup, for the cluster's settings. A Region knows only its own backups. */
+const adviseRecreating = ({ inUse: { id, region } }: AdviceInput): Guidance => ({
+  action: `Find out who deleted ${id} and why. If neither Region has a backup, create an empty cluster with the same ID in ${region} once the deletion has finished.`,
+  facts: ['If a complete backup is listed, restore it by name in a Region that has it.'],
+});
 
 /** Without a spare, the same command would move the cache to the other Region. */
 const adviseLargerNodes = ({ name, cache, published, availability }: AdviceInput): readonly Advice[] =>

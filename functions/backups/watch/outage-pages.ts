@@ -24,7 +24,12 @@ import { formatClusterLocation, getIdIfAmbiguous } from '../clusters.ts';
 import { getRemainingKeysBound } from '../contents.ts';
 import { continuationNotice, describeExpectedLoss } from './expected-loss.ts';
 import type { CacheAvailability } from './observation.ts';
-import { isClientRegionUnreachable, type ObservedCacheOutage, type RecoveryOptions } from './observed-outage.ts';
+import {
+  isClientRegionUnreachable,
+  lacksGoodBackup,
+  type ObservedCacheOutage,
+  type RecoveryOptions,
+} from './observed-outage.ts';
 import { getStepGuidance } from './outage-advice.ts';
 import { markUnconfirmed } from './plan-problems.ts';
 import { describeEscalation } from './severity.ts';
@@ -108,9 +113,8 @@ const describeSurvivingShards = (availability: CacheAvailability): readonly stri
 export const getCacheOutageStep = (outageState: ObservedCacheOutage): CacheStep => {
   const { cache, inUse, availability, run, unused, isTargetUnreachable, blockers = [] } = outageState;
   const restoreTarget = getRestoreTarget(outageState).region;
-  const { backup, localRegion } = outageState;
   // A Region reads only its own backups.
-  const hasNoBackup = restoreTarget === localRegion && backup?.outcome === 'answered' && !backup.value;
+  const hasNoBackup = restoreTarget === outageState.localRegion && lacksGoodBackup(outageState);
   return getNextCacheStep({
     condition: getClusterCondition(availability),
     isRestoring: run !== undefined,

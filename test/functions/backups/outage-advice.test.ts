@@ -6,7 +6,21 @@ import { planOutage } from '../../../functions/backups/watch/plan-outage.ts';
 import type { Outage } from '../../../functions/contract/journal.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { composed, printed } from '../../support/printed.ts';
-import { ago, aRun, atHome, away, catalog, counted, home, now, spare, withSpare } from './a-backup.ts';
+import {
+  ago,
+  answered,
+  aRun,
+  atHome,
+  away,
+  catalog,
+  counted,
+  denied,
+  home,
+  manifest,
+  now,
+  spare,
+  withSpare,
+} from './a-backup.ts';
 
 const down = { state: 'unserved', detail: 'd', isRegionUnresponsive: false, isAuthRejected: false } as const;
 const lockedOut = { ...down, timeout: 'connect' } as const;
@@ -75,4 +89,13 @@ test('a reminder offers to stop a late restore, but not for a Region that is dow
   expect(textOf(pageOf({ run: late }))).toMatch(/stop-execution/);
   const availability = { ...down, state: 'unknown', isRegionUnresponsive: true };
   expect(textOf(pageOf({ run: { ...late, region: away }, localRegion: away, availability }))).not.toMatch(/stop-/);
+});
+
+test.each([
+  [/restore a backup by name/, 1, answered(manifest)],
+  [/restore a backup by name/, 1, denied],
+  [/If neither Region has a backup, create an empty cluster with the same ID/, 0, answered(undefined)],
+])('the page about a deleted cluster advises %s, with %d restores to try', (action, requests, backup) => {
+  const page = pageOf({ used: answered(undefined), backup });
+  expect([printed(page.action), page.requests?.length ?? 0]).toEqual([expect.stringMatching(action), requests]);
 });

@@ -69,6 +69,14 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
       const [operation, member] = deletions[services.elasticache.cluster({ region, id })?.kind ?? 'group'];
       await ask(services.elasticache.service, operation, { region, input: { [member]: id } });
     },
+    deleteBackups: async (region) => {
+      const { backupBucket, copyBucket } = deploymentNames(config);
+      for (const Bucket of [backupBucket(region), copyBucket(region)]) {
+        const { Contents = [] } = await ask(services.s3.service, 'ListObjectsV2', { region, input: { Bucket } });
+        for (const { Key } of Contents)
+          await ask(services.s3.service, 'DeleteObject', { region, input: { Bucket, Key } });
+      }
+    },
     createEmptyCluster: async (site) => {
       const { region, id } = clustersIn(world, datastore).at(site);
       const input = { ...emptyCluster, ReplicationGroupId: id, AuthToken: world.passwords.get(datastore) };
