@@ -8,6 +8,8 @@ export const RemainingTask = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('backup'), name: z.string() }),
   /** Clients are away from home, but these clusters have all the IDs there. */
   z.object({ kind: z.literal('freeId'), name: z.string(), clusters: z.array(Cluster).readonly() }),
+  /** Clients are away from home, and no restore is configured there. */
+  z.object({ kind: z.literal('configure'), name: z.string() }),
   /** Clients are away from their home Region, `to`. */
   z.object({ kind: z.literal('failback'), name: z.string(), to: Region }),
   /** A failover has ended in the configured home. Nothing enforces that setting, so `to` may be the real one. */
@@ -27,6 +29,8 @@ export const TrackedRecovery = z.object({
   since: Instant,
   /** The last page that has listed its tasks. */
   paged: z.enum(['list', 'reminder']).optional(),
+  /** At most a few minutes before the last check. */
+  checkedAt: Instant,
   /** As of the last check. A later release may store other kinds. */
   tasks: z.array(RemainingTask).readonly().optional().catch(undefined),
 });

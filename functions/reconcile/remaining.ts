@@ -26,7 +26,10 @@ export const listPassTasks = (
 export const checkRecovery = (pass: PlannedPass, pagedTasks: RemainingTasks): RecoveryCheck | undefined => {
   const { localRegion, datastore, incident } = pass.observation;
   if (!incident.intent || incident.intent.kind === 'first') return undefined;
-  const tasks = pagedTasks ?? listPassTasks(pass, incident.outage?.replaced);
+  // A primary that is in its home Region has nothing to be reminded of.
+  const tasks = (pagedTasks ?? listPassTasks(pass, incident.outage?.replaced))?.filter(
+    ({ kind }) => kind !== 'reverse',
+  );
   const primary = getHighestEpochParameter(pass.observation)?.primaryRegion;
   const isAway = pass.action.kind === 'settled' && primary !== getHomeRegion(datastore);
   return {

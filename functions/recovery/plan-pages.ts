@@ -28,6 +28,13 @@ const listDelayMs = 10 * minuteMs;
 const reminderDelayMs = 12 * hourMs;
 /** A later recovery has its own pages, so that a cache that is staying away does not hold them back. */
 const joinWithinMs = hourMs;
+/**
+ * After a longer gap, this Region may have been down. Its entries are then out of date, and so is its parameter during
+ * the first check.
+ */
+const maxCheckAgeMs = 11 * minuteMs;
+/** `Reconcile` checks every minute, but does not write the note that often. */
+const refreshMs = 4 * minuteMs;
 
 interface Pass {
   readonly checks: ReadonlyMap<string, RecoveryCheck>;
@@ -49,18 +56,26 @@ export const planRecoveryPages = (
 };
 
 const applyChecks = (stored: readonly TrackedRecovery[], { checks, now }: Pass): readonly TrackedRecovery[] => {
-  const since = stored.find((entry) => now.getTime() - Date.parse(entry.since) < joinWithinMs)?.since;
-  const entries = new Map(stored.map((entry) => [entry.name, entry]));
+  const getAgeMs = (instant: string): number => now.getTime() - Date.parse(instant);
+  const isStale = (entry: TrackedRecovery): boolean => getAgeMs(entry.checkedAt) > maxCheckAgeMs;
+  const since = stored.find((entry) => getAgeMs(entry.since) < joinWithinMs)?.since ?? now.toISOString();
+  const entries = new Map(stored.map((entry) => [entry.name, isStale(entry) ? { ...entry, tasks: undefined } : entry]));
   for (const [name, { tasks, isPaged, isElsewhere }] of checks) {
     const previous = entries.get(name);
     // An entry that was done only waits for the others. Anything that happens to it later is a new recovery.
     const continues = previous?.tasks?.length !== 0 || tasks?.length === 0;
     // A missed backup alone is no recovery. The failed run or `backup-age` reports it.
-    const begins = tasks?.some(({ kind }) => kind !== 'reverse' && (isPaged || kind !== 'backup'));
-    const first: TrackedRecovery | undefined = begins ? { name, since: since ?? now.toISOString() } : undefined;
+    const begins = tasks?.some(({ kind }) => isPaged || kind !== 'backup');
+    const first: TrackedRecovery | undefined = begins ? { name, since, checkedAt: now.toISOString() } : undefined;
     const entry = (continues ? previous : undefined) ?? first;
     if (!entry || isElsewhere) entries.delete(name);
-    else entries.set(name, { ...entry, paged: entry.paged ?? (isPaged ? 'list' : undefined), tasks });
+    else
+      entries.set(name, {
+        ...entry,
+        paged: entry.paged ?? (isPaged ? 'list' : undefined),
+        checkedAt: getAgeMs(entry.checkedAt) < refreshMs ? entry.checkedAt : now.toISOString(),
+        tasks: isStale(entry) ? undefined : tasks,
+      });
   }
   return [...entries.values()].toSorted((a, b) => a.name.localeCompare(b.name));
 };

@@ -2,14 +2,14 @@ import type { ClusterView } from '../backup-ports.ts';
 import type { Cluster } from '../contract/backup-clusters.ts';
 import { type BackedUpCache, parseIntervalMs } from '../contract/backups.ts';
 import type { Datastore } from '../contract/config.ts';
-import type { Incident } from '../contract/journal.ts';
+import type { Incident, Intent } from '../contract/journal.ts';
 import type { Manifest } from '../contract/manifest.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { RemainingTask, RemainingTasks } from '../contract/recovery.ts';
 import type { Region } from '../contract/region.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { isSameEpoch } from '../shared/epoch.ts';
-import { hourMs, minuteMs } from '../shared/time.ts';
+import { dayMs, hourMs, minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { getFirstCluster, getPublishedCluster } from '../state/published-cluster.ts';
 import type { CallResult } from '../views.ts';
@@ -67,10 +67,16 @@ const listDatastoreTasks = (facts: DatastoreFacts): RemainingTasks => {
   if (!intent || !isUnplanned) return [];
   if (mayBeGameDay(journal, facts)) return undefined;
   const to = isHome ? intent.from : home;
-  // A Region that had only taken over in an outage is not the usual primary.
-  if (to === undefined || to === intent.to || (isHome && journals.get(to)?.intent?.kind === 'promote')) return [];
+  if (to === undefined || (isHome && !mayHaveLeftRealHome(intent, facts))) return [];
   return canSwitchOver(facts, to) ? [{ kind: isHome ? 'reverse' : 'failback', name, to }] : undefined;
 };
+
+/** A team that has changed its home Region looks the same, so the question does not stay for ever. */
+const homeQuestionMs = 7 * dayMs;
+
+/** A Region that had only taken over in an outage is not the usual primary. An adoption does not record its origin. */
+const mayHaveLeftRealHome = ({ from, to, calledAt }: Intent, { journals, now }: DatastoreFacts): boolean =>
+  from !== to && journals.get(from)?.intent?.kind !== 'promote' && now - Date.parse(calledAt) < homeQuestionMs;
 
 /** A game day that has caused the failover also fails back, after its soak. */
 const mayBeGameDay = ({ gameDayPause: pause, intent }: Incident, { datastore, now }: DatastoreFacts): boolean => {
@@ -109,17 +115,17 @@ const listCacheTasks = (facts: CacheFacts): RemainingTasks => {
 const listClusterTasks = (facts: CacheFacts, active: Cluster): readonly RemainingTask[] => {
   const { name, cache, clusters } = facts;
   const isAway = active.region !== cache.home;
+  // The old cluster is then the only way back, so it is not listed for deletion.
+  if (isAway && !cache.restore[cache.home]) return [{ kind: 'configure', name }];
   const homeClusters = clusters.filter(({ region }) => region === cache.home);
   // An interrupted `gdf move` continues with the cluster that it has created.
   const prepared = homeClusters.find(({ view }) => {
     const backup = valueOrUndefined(view)?.backup;
     return isAway && backup !== undefined && backup === facts.lastGoodBackup?.backup;
   });
-  // Without settings for a restore at home, the old cluster there is the only way back.
-  const isOnlyWayBack = ({ region }: Cluster): boolean => isAway && region === cache.home && !cache.restore[region];
   const inactive = clusters
     .filter((cluster) => cluster !== prepared && (cluster.region !== active.region || cluster.id !== active.id))
-    .filter((cluster) => isBilledToCache(cache, cluster) && !isOnlyWayBack(cluster))
+    .filter((cluster) => isBilledToCache(cache, cluster))
     .map(({ region, id }) => ({ region, id }));
   const canMove = prepared !== undefined || homeClusters.some(({ view }) => !valueOrUndefined(view));
   const blocking = isAway && !canMove ? inactive.filter(({ region }) => region === cache.home) : [];

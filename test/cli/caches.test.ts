@@ -321,6 +321,14 @@ test.each([
   );
 });
 
+test.each([
+  [manifest, /restore a backup by name/],
+  [undefined, /create an empty cluster/],
+])('gdf status advises a restore of a deleted cache only if it has a backup: %#', (backup, words) => {
+  const state = reading({ backup: answered(backup) }, { cluster: answered({ status: 'deleting' }) });
+  expect(todoOf({ ...state, lastGoodBackup: backup })).toMatch(words);
+});
+
 test('gdf ready fails while the Region that takes the backups cannot reach the recovery Region', () => {
   const [found] = evaluateCacheReadiness(reading({}, notes({ differences: ['StandbyAway (us-west-2)'] })));
   expect(found).toMatchObject({

@@ -5,6 +5,7 @@ import {
   formatBlockingCluster,
   formatDeletionAdvice,
   formatOutageCondition,
+  formatRecreationAdvice,
   formatReplacedClusterHint,
   formatRunningRestore,
   formatUnreachableTargetAdvice,
@@ -18,6 +19,7 @@ import { getIdIfAmbiguous, isSameCluster, toCluster } from '../../../functions/b
 import { getResumeOptions } from '../../../functions/backups/restore/empty.ts';
 import type { Advice } from '../../../functions/contract/advice.ts';
 import { advice } from '../../../functions/contract/advice.ts';
+import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import { acceptCaveat, entersIsolatedNetwork } from '../../../functions/contract/isolation.ts';
 import type { PageMove } from '../../../functions/contract/page.ts';
 import type { ClusterInUse } from '../../../functions/contract/restore.ts';
@@ -48,10 +50,17 @@ export const recommendCacheAction = (cacheState: CacheState, flags: string): Rec
   const activeCluster = cacheState.sourceDatastore === undefined ? findCurrentCluster(cacheState) : undefined;
   if (activeCluster && findClusterView(cacheState, activeCluster)?.status === 'deleting') {
     const command = advice`To choose one: ${gdfCommand('backups', name)}`;
-    return { steps: [{ action: 'check', severity: 'loss', text: formatDeletionAdvice(activeCluster), command }] };
+    return {
+      steps: [{ action: 'check', severity: 'loss', text: adviseOnDeletion(cacheState, activeCluster), command }],
+    };
   }
   return { steps: withCutoverStep(cacheState, listStepsWithoutOutage(cacheState, flags)) };
 };
+
+const adviseOnDeletion = ({ regions, lastGoodBackup }: CacheState, cluster: Cluster): string =>
+  !lastGoodBackup && regions.every(({ backup }) => !backup || (backup.outcome === 'answered' && !backup.value))
+    ? formatRecreationAdvice(cluster)
+    : formatDeletionAdvice(cluster);
 
 const withCutoverStep = (cacheState: CacheState, steps: readonly NextStep[]): readonly NextStep[] => {
   const waiting = findWaitingCluster(cacheState);
@@ -126,6 +135,7 @@ const recommendForOutage = (cacheState: OutageState, flags: string): Recommendat
     text: describeCacheStep(step, facts),
     command: describeCommand(step, { state: cacheState, target }, flags),
     alternatives,
+    ...(step === 'ChooseBackup' && { text: adviseOnDeletion(cacheState, inUse) }),
     ...(step === 'CompareClusters' && adviseOnWaitingTarget(cacheState, facts)),
   };
   return {

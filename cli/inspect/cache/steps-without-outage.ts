@@ -219,7 +219,7 @@ const isListedForCleanup = (cacheState: CacheState, region: string): boolean =>
 /** Only the recovery Region counts, as in a default restore test. `gdf ready` also lists the home Region. */
 const adviseOnTests = (cacheState: CacheState): NextStep | undefined => {
   const { name, cache } = cacheState;
-  if (hasOngoingWrites(cacheState)) return undefined;
+  if (hasOngoingWrites(cacheState) || listCacheTasks(cacheState).length > 0) return undefined;
   const readiness = evaluateCacheReadiness(cacheState).filter(({ region }) => region !== cache.home);
   const inUse = findCurrentCluster(cacheState);
   const regions = readiness.flatMap(({ region, findings }) =>
@@ -228,7 +228,6 @@ const adviseOnTests = (cacheState: CacheState): NextStep | undefined => {
   const unused = listObservedClusters(cacheState).find(
     (cluster) => regions.includes(cluster.region) && valueOrUndefined(cluster.view) && !isSameCluster(inUse, cluster),
   );
-  if (unused && isListedForCleanup(cacheState, unused.region)) return undefined;
   if (unused)
     return buildReadyStep(name, 'reminder', `Another cluster in ${unused.region} blocks restore tests there.`);
   if (!readiness.some(({ findings }) => findings.some(({ reason }) => reason === 'RestoreUntested'))) return undefined;

@@ -6,6 +6,7 @@ import type { Action, NextStep } from './steps.ts';
 
 export const taskActions: Readonly<Record<RemainingTask['kind'], Action>> = {
   backup: 'back up',
+  configure: 'fix',
   freeId: 'clean up',
   failback: 'fail back',
   reverse: 'check',

@@ -91,6 +91,10 @@ export const formatSecondPageNotice = (
 export const formatDeletionAdvice = ({ id, region }: Cluster): string =>
   `Find out who deleted ${id} and why. Once the deletion has finished, restore a backup by name in ${region}.`;
 
+/** Even `--empty` needs a backup, for the cluster's settings. */
+export const formatRecreationAdvice = ({ id, region }: Cluster): string =>
+  `Find out who deleted ${id} and why. If neither Region has a backup, create an empty cluster with the same ID in ${region} once the deletion has finished.`;
+
 /** A new ID in Terraform or CloudFormation replaces the cluster, which looks like a deletion to the orchestrator. */
 export const formatReplacedClusterHint = (
   { name, cache }: Omit<LocalCache, 'localRegion'>,

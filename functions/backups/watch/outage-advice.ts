@@ -17,6 +17,7 @@ import {
   describeCacheStep,
   formatBlockingCluster,
   formatOutageCondition,
+  formatRecreationAdvice,
   formatUnreachableTargetAdvice,
   type StepFacts,
 } from '../advice/messages.ts';
@@ -169,9 +170,9 @@ const adviseChoosingBackup = ({ name, inUse, published }: AdviceInput): Guidance
   ],
 });
 
-/** Even `--empty` needs a backup, for the cluster's settings. A Region knows only its own backups. */
-const adviseRecreating = ({ inUse: { id, region } }: AdviceInput): Guidance => ({
-  action: `Find out who deleted ${id} and why. If neither Region has a backup, create an empty cluster with the same ID in ${region} once the deletion has finished.`,
+/** A Region knows only its own backups. */
+const adviseRecreating = ({ inUse }: AdviceInput): Guidance => ({
+  action: formatRecreationAdvice(inUse),
   facts: ['If a complete backup is listed, restore it by name in a Region that has it.'],
 });
 

@@ -22,6 +22,7 @@ export const describeRemainingTasks = (
       const move = gdfMoveCommand(names, { region, dryRun: true });
       return {
         backup: advice`A scheduled backup has failed or is late. Check the data, and then take one: ${gdf(`backup ${names.join(' ')}`)}`,
+        configure: advice`A failback of ${names.join(', ')} needs restore settings for the home Region. To see them: ${gdf(names.length > 1 ? 'ready' : `ready ${names.join()}`)}`,
         freeId: advice`A failback needs a free cluster ID in the home Region. To check whether an old cluster can be deleted: ${cleanup}`,
         failback: advice`To preview a failback to the home Region: ${move}`,
         reverse: advice`The last failover was from ${region}. If that is the usual primary Region, preview a failback: ${move}`,
@@ -30,4 +31,4 @@ export const describeRemainingTasks = (
     });
   });
 
-const order: readonly RemainingTask['kind'][] = ['backup', 'freeId', 'failback', 'reverse', 'cleanup'];
+const order: readonly RemainingTask['kind'][] = ['backup', 'configure', 'freeId', 'failback', 'reverse', 'cleanup'];

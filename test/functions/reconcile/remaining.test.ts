@@ -8,7 +8,7 @@ import { intent, observation, seen } from '../../support/standing.ts';
 /** A pass in us-west-2, which has taken over at some time. */
 const passWith = (primary: string, { kind = 'promote', action = 'settled', isLocked = false, outage = {} } = {}) => {
   const parameter = { ...recordOf(primary, 2), promotedAt: instant(now) };
-  const incident = { datastore: 'sessions', intent: intent(2, { kind }), outage };
+  const incident = Object({ datastore: 'sessions', intent: { ...intent(2), kind }, outage });
   const look = observation({
     own: seen(primary),
     other: seen(primary),
@@ -18,9 +18,9 @@ const passWith = (primary: string, { kind = 'promote', action = 'settled', isLoc
   });
   const { evidence, health } = assessObservation(look, undefined);
   const assessment = { evidence, health: { ...health, availability: { state: 'served' } } };
-  return { observation: look, assessment, action: { kind: action }, isLocked };
+  return Object({ observation: look, assessment, action: { kind: action }, isLocked });
 };
-const failback = [{ kind: 'failback', name: 'sessions', to: east }];
+const failback = [{ kind: 'failback', name: 'sessions', to: east }] as const;
 
 test.each([
   ['lists the failback', passWith(west), { tasks: failback, isElsewhere: false }],
@@ -40,4 +40,13 @@ test('the page for the old Region counts as the list, although the outage record
 
 test('a Region that has never taken over has nothing to track', () => {
   expect(checkRecovery(passWith(east, { kind: 'first' }), undefined)).toBeUndefined();
+});
+
+test('a recovery is complete once the team has made that Region the home Region', () => {
+  const { observation: look, ...pass } = passWith(west);
+  const datastore = { ...look.datastore, preference: [east, west] };
+  expect(checkRecovery({ ...pass, observation: { ...look, datastore } }, undefined)).toMatchObject({
+    tasks: [],
+    isElsewhere: false,
+  });
 });

@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals';
+import type { TrackedRecovery } from '../../../functions/contract/recovery.ts';
 import { describeRemainingTasks } from '../../../functions/paging/lead/remaining-tasks.ts';
 import { buildRecoveryPage } from '../../../functions/recovery/pages.ts';
-import { planRecoveryPages } from '../../../functions/recovery/plan-pages.ts';
+import { planRecoveryPages, type RecoveryCheck } from '../../../functions/recovery/plan-pages.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { messageOf, printed } from '../../support/printed.ts';
 import { east, now, west } from '../../support/sessions.ts';
@@ -9,32 +10,30 @@ import { abroad, atHome, catalog } from '../backups/a-backup.ts';
 
 const away = { tasks: [{ kind: 'failback', name: 'a', to: east }] };
 const [paged, done, unknown] = [{ ...away, isPaged: true }, { tasks: [] }, { tasks: undefined }];
-const only = (kind: string, isPaged = false) => ({ tasks: [{ kind, name: 'a', to: west }], isPaged });
-const twelveHours = 720;
+const missed = { tasks: [{ kind: 'backup', name: 'a' }] };
 
-/** Plays the passes, each at its minute, and returns the pages. */
-const play = (passes: Record<number, object>): string[] => {
-  let stored = [];
-  return Object.entries(passes).flatMap(([minute, checks]) => {
-    const pass = { checks: new Map(Object.entries(checks)), now: new Date(now + Number(minute) * minuteMs) };
-    const { entries, pages } = planRecoveryPages(stored, pass);
+/** Plays a pass every minute, in which each check lasts until it is replaced, or ended with `null`. Returns the pages. */
+const play = (changes: Record<number, object>): string[] => {
+  let stored: readonly TrackedRecovery[] = [];
+  let current: Record<string, RecoveryCheck> = {};
+  return Array.from({ length: 2000 }, (_, minute) => {
+    const lasting = Object.entries(current).map(([name, check]) => [name, check && { ...check, isPaged: false }]);
+    current = { ...Object.fromEntries(lasting), ...changes[minute] };
+    const checks = new Map(Object.entries(current).filter(([, check]) => check));
+    if (checks.size === 0) return [];
+    const { entries, pages } = planRecoveryPages(stored, { checks, now: new Date(now + minute * minuteMs) });
     stored = entries;
     return pages.map(({ kind, names }) => `${minute} ${kind} ${names}`);
-  });
+  }).flat();
 };
 
 test.each([
-  [
-    'a team that stays gets one list and one reminder',
-    { 0: { a: away }, 9: {}, 10: {}, 11: {}, 719: {}, [twelveHours]: {}, 99999: { a: away } },
-    ['10 list a', '720 reminder a'],
-  ],
-  ['a page that had the list replaces it', { 0: { a: paged }, 10: { a: away }, 20: { a: done } }, ['20 complete a']],
-  ['a list that was never paged ends in silence', { 0: { a: away }, 5: { a: done }, 20: {} }, []],
-  ['the last page is sent once', { 0: { a: paged }, 5: { a: done }, 6: { a: done } }, ['5 complete a']],
+  ['a team that stays gets one list and one reminder', { 0: { a: away } }, ['10 list a', '720 reminder a']],
+  ['a page that had the list replaces it', { 0: { a: paged }, 20: { a: done } }, ['20 complete a']],
+  ['a list that was never paged ends in silence', { 0: { a: away }, 5: { a: done } }, []],
   [
     'caches share their pages, and the last one waits for all of them',
-    { 0: { b: paged }, 4: { a: away }, 10: {}, 20: { b: done }, [twelveHours]: {}, 800: { a: done } },
+    { 0: { b: paged }, 4: { a: away }, 20: { b: done }, 800: { a: done } },
     ['10 list a,b', '720 reminder a', '800 complete a,b'],
   ],
   [
@@ -43,19 +42,27 @@ test.each([
     ['20 list a,b', '40 complete a,b'],
   ],
   [
+    'after a gap, the last page waits for a second check of each cache',
+    { 0: { a: paged, b: paged }, 5: { a: done }, 6: { a: null, b: null }, 30: { b: done }, 34: { a: done } },
+    ['35 complete a,b'],
+  ],
+  [
     'a cache that stays does not hold back a later recovery',
     { 0: { a: paged }, 60: { b: paged }, 70: { b: done } },
-    ['70 complete b'],
+    ['70 complete b', '720 reminder a'],
   ],
   [
     'a second failover is a new recovery, even while another cache stays',
     { 0: { a: paged, b: paged }, 5: { b: done }, 90: { b: unknown }, 95: { b: paged }, 99: { b: done } },
-    ['99 complete b'],
+    ['99 complete b', '720 reminder a'],
   ],
   ['a planned move elsewhere ends it in silence', { 0: { a: paged }, 5: { a: { ...done, isElsewhere: true } } }, []],
-  ['a missed backup alone is no recovery', { 0: { a: only('backup') }, 10: {}, 20: { a: done } }, []],
-  ['unless the end of an outage has paged it', { 0: { a: only('backup', true) }, 20: { a: done } }, ['20 complete a']],
-  ['a failover to the home Region is not tracked', { 0: { a: only('reverse', true) }, [twelveHours]: {} }, []],
+  ['a missed backup alone is no recovery', { 0: { a: missed }, 20: { a: done } }, []],
+  [
+    'unless the end of an outage has paged it',
+    { 0: { a: { ...missed, isPaged: true } }, 20: { a: done } },
+    ['20 complete a'],
+  ],
 ])('%s', (_, passes, pages) => {
   expect(play(passes)).toEqual(pages);
 });
@@ -69,11 +76,14 @@ test('caches share one line for each kind of task and Region, and the backups co
     { kind: 'reverse', name: 'd', to: west },
     { kind: 'cleanup', name: 'a', clusters: [atHome] },
     { kind: 'freeId', name: 'e', clusters: [{ region: east, id: 'e-1' }] },
+    { kind: 'configure', name: 'f' },
+    { kind: 'configure', name: 'g' },
     { kind: 'backup', name: 'a' },
     { kind: 'backup', name: 'b' },
   ] as const;
   expect(describeRemainingTasks({}, tasks).map((line) => printed(line).split(': gdf ')[1])).toEqual([
     'backup a b',
+    'ready',
     'cleanup e-1 --dry-run',
     'move a b --region us-east-1 --dry-run',
     'move c --region us-west-2 --dry-run',

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import type { ClusterView } from '../../../functions/backup-ports.ts';
 import { type CacheFacts, type DatastoreFacts, listRemaining } from '../../../functions/recovery/remaining.ts';
 import { dayMs, hourMs, minuteMs } from '../../../functions/shared/time.ts';
 import { east, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
@@ -38,7 +39,7 @@ const pause = (from: number, to: number) => ({
 const gameDays = (soak: number, home = east) => ({ datastore: { ...sessions, gameDays: { home, soak } } });
 const failback = [{ kind: 'failback', name: 'sessions', to: east }];
 
-test.each([
+test.each<[string, object, unknown]>([
   ['after a failover', {}, failback],
   ['after a promotion that someone else made', inWest({ kind: 'adopt', from: west }), failback],
   ['after a switchover', inWest({ kind: 'switchover' }), []],
@@ -50,7 +51,11 @@ test.each([
   ["without its primary's journal", { journals: new Map() }, undefined],
   ['while the cache at home is down', { down: [east] }, undefined],
   ['until home has copied the parameter', { published: inBoth(parameterIn(east)) }, undefined],
-  ['while a Region does not respond', { groups: inBoth(groupView(west)).set('eu-central-1', denied) }, undefined],
+  [
+    'while a Region does not respond',
+    { groups: new Map<string, object>(inBoth(groupView(west))).set('eu-central-1', denied) },
+    undefined,
+  ],
   ['while ElastiCache is modifying it', { groups: inBoth(groupView(west, 'modifying')) }, undefined],
   ['until home is a secondary', { groups: inBoth(groupView(east)) }, undefined],
   ['while the game day that moved it soaks', { ...inWest({}, pause(-1, 0)), ...gameDays(61) }, undefined],
@@ -58,6 +63,7 @@ test.each([
   ['once game days have been turned off', inWest({}, pause(-1, 0)), failback],
   ['after a failover before a game day', { ...inWest({}, pause(1, 2)), ...gameDays(61) }, failback],
   ['after a failover after a game day', { ...inWest({}, pause(-2, -1)), ...gameDays(99) }, failback],
+  ['a week after a failover to gameDays.home', { ...gameDays(0, west), now: now + 7 * dayMs - 2 * hourMs }, []],
   ['if that is gameDays.home', gameDays(0, west), [{ kind: 'reverse', name: 'sessions', to: east }]],
 ])('the tasks of a datastore in us-west-2 %s', (_, facts, tasks) => {
   expect(listRemaining({ ...failedOverTo(west), ...facts })).toEqual(tasks);
@@ -73,7 +79,7 @@ test.each([
 });
 
 const [original, restored] = [{ status: 'available' }, { status: 'available', backup: 'catalog-1' }];
-const clustersOf = (...views: (object | undefined)[]) =>
+const clustersOf = (...views: (ClusterView | undefined)[]) =>
   [atHome, spare, abroad].map((cluster, index) => ({ ...cluster, view: answered(views[index]) }));
 const backedUp = (agoMs: number) => ({ lastGoodBackup: { backup: 'catalog-2', dataFrom: instant(now - agoMs) } });
 const cacheAtHome: CacheFacts = {
@@ -86,12 +92,15 @@ const cacheAtHome: CacheFacts = {
   isSettled: true,
   now,
 };
-const away = (...views: (object | undefined)[]) => ({ parameter: parameterIn(west), clusters: clustersOf(...views) });
+const away = (...views: (ClusterView | undefined)[]) => ({
+  parameter: parameterIn(west),
+  clusters: clustersOf(...views),
+});
 const onSpare = { parameter: parameterIn(east, `master.${spare.id}.sbx001.use1.cache.amazonaws.com`) };
 const task = (kind: string, more = {}) => ({ kind, name: 'catalog', ...more });
 const [goHome, cleanUp] = [task('failback', { to: east }), (...clusters: object[]) => task('cleanup', { clusters })];
 
-test.each([
+test.each<[string, object, unknown]>([
   ['that never moved', {}, []],
   ['whose backup is an hour late', backedUp(dayMs + hourMs), []],
   ['whose backup is later', backedUp(dayMs + hourMs + 1), [task('backup')]],
@@ -118,7 +127,7 @@ test.each([
   [
     'there, without settings for a restore at home',
     { ...away(original, undefined, restored), cache: catalog },
-    [goHome],
+    [task('configure')],
   ],
   ['there, without its old cluster', away(undefined, undefined, restored), [goHome]],
   [
