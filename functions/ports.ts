@@ -212,6 +212,11 @@ export interface Functions {
    * Returns the latest game day pause that another Region has recorded. Undefined if its version does not report this.
    */
   readonly getGameDayPause: (region: Region, datastore: DatastoreName) => Promise<GameDayPause | undefined>;
+  /**
+   * Returns the time since the primary Region's last test write. Undefined if that write failed, or if its version does
+   * not report this.
+   */
+  readonly getLastWriteAgeMs: (region: Region, datastore: DatastoreName) => Promise<number | undefined>;
   /** Lists another Region's open incidents that this one may rely on. Empty if its version does not report them. */
   readonly listSharedIncidents: (region: Region) => Promise<readonly SharedIncident[]>;
   /**

@@ -83,6 +83,8 @@ export const functions: Adapter<Functions> = (runtime) => {
     getIneligibilityReason: async (otherRegion, datastore) =>
       (await queryReconcile(otherRegion, { datastore })).inability,
     getGameDayPause: async (otherRegion, datastore) => (await queryReconcile(otherRegion, { datastore })).gameDayPause,
+    getLastWriteAgeMs: async (otherRegion, datastore) =>
+      (await queryReconcile(otherRegion, { datastore, lastWrite: true })).lastWriteAgeMs,
     listSharedIncidents: async (otherRegion) =>
       (await queryReconcile(otherRegion, { incidents: true })).incidents ?? [],
 

@@ -31,6 +31,8 @@ export const ReconcileRequest = ReconcileTrigger.extend({
   by: z.string().max(200).optional(),
   /** With `deployment`: also report the open incidents. */
   incidents: z.boolean().optional(),
+  /** With `deployment` and `datastore`: also report the last test write. */
+  lastWrite: z.boolean().optional(),
 });
 export type ReconcileRequest = z.infer<typeof ReconcileRequest>;
 
@@ -50,5 +52,10 @@ export const RegionInfo = z.object({
   gameDayPause: GameDayPause.optional(),
   /** The open incidents that another Region may rely on, if requested. Absent up to 0.7.0. */
   incidents: z.array(SharedIncident).readonly().optional(),
+  /**
+   * The time since every shard of this primary accepted a test write, if requested. It is an age, because the Regions'
+   * clocks may differ. Absent if the last write failed, and up to 0.8.0.
+   */
+  lastWriteAgeMs: z.number().optional(),
 });
 export type RegionInfo = z.infer<typeof RegionInfo>;

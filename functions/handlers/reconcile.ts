@@ -86,7 +86,14 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   };
 
   return async (
-    { about, by: requestedBy, follow: isFollowUp, datastore: requestedDatastore, incidents }: ReconcileRequest,
+    {
+      about,
+      by: requestedBy,
+      follow: isFollowUp,
+      datastore: requestedDatastore,
+      incidents,
+      lastWrite,
+    }: ReconcileRequest,
     { requestId }: Invocation,
   ): Promise<Record<string, string> | RegionInfo | PagingTest> => {
     if (about === 'paging')
@@ -95,14 +102,16 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
       const { journal } = ports;
       // The game day pause only affects the wording of a page. The rest of the response determines which standby takes
       // over, so a failure to read the incident must not fail the request.
-      const [state, incident] = requestedDatastore
+      const [state, incident, probe] = requestedDatastore
         ? await Promise.all([
             journal.readReconcile(requestedDatastore),
             attemptOrUnknown(() => journal.readIncident(requestedDatastore)),
+            lastWrite ? journal.readProbe(requestedDatastore) : undefined,
           ])
         : [];
       return buildRegionInfo(settings, {
         state,
+        probe,
         gameDayPause: valueOrUndefined(incident)?.gameDayPause,
         incidents: incidents ? await listIncidentsForOtherRegions(ports, settings) : undefined,
         now: ports.clock.now().getTime(),

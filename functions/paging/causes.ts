@@ -11,6 +11,8 @@ export interface Cause {
    * will not look at it again.
    */
   readonly windowMs: number;
+  /** The name of another cause whose incident also covers this one. */
+  readonly coveredBy?: string;
 }
 
 /** Hourly checks find the same cause up to an hour and a pass apart. */
@@ -20,22 +22,28 @@ export const inRegion = (name: string, windowMs = hourlyWindowMs): Cause => ({ n
 
 export const inAnyRegion = (name: string): Cause => ({ ...inRegion(name), scope: 'deployment' });
 
+/** For problems that every pass checks. Restores of several caches finish some minutes apart. */
+const passWindowMs = 10 * minuteMs;
+
+/**
+ * A standby cache rejects the health checks. That is paged within minutes, so it has its own name, which keeps its
+ * incident from covering `rejectedCredentials`.
+ */
+export const standbyCredentials: Cause = { ...inRegion('standbyCredentials', passWindowMs), coveredBy: 'credentials' };
+
 /** A secret is out of date, which would hinder the next failover or restore. */
-export const staleCredentials = inAnyRegion('credentials');
+export const staleCredentials: Cause = { ...inAnyRegion('credentials'), coveredBy: standbyCredentials.name };
 
 /**
  * The cache rejects the health checks, which is more urgent. The window is shorter than the paging delay of every
  * `staleCredentials` problem, so that none of their incidents can cover it.
  */
-export const rejectedCredentials: Cause = { ...staleCredentials, windowMs: 5 * minuteMs };
+export const rejectedCredentials: Cause = { ...inAnyRegion(staleCredentials.name), windowMs: 5 * minuteMs };
 
 /** A security group blocks all its caches at once, so a later timeout is another outage. */
 export const connectionTimeout = inRegion('timeout', 1.5 * minuteMs);
 
 export const pausedAutomation = inAnyRegion('pause');
-
-/** For problems that every pass checks. Restores of several caches finish some minutes apart. */
-const passWindowMs = 10 * minuteMs;
 
 const replication = inRegion('replication', passWindowMs);
 

@@ -50,7 +50,7 @@ export const findCoveringIncident = (
   const scope = getScope(symptom);
   return open.find(
     (incident) =>
-      incident.cause === cause.name &&
+      [cause.name, cause.coveredBy].includes(incident.cause) &&
       (incident.region === localRegion ? scope !== 'none' : scope === 'deployment') &&
       Math.abs(Date.parse(incident.since) - Date.parse(since)) <= cause.windowMs &&
       Date.parse(incident.expiresAt) > now,

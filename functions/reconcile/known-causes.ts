@@ -1,8 +1,9 @@
-import { type Cause, causesByProblem, pausedAutomation } from '../paging/causes.ts';
+import { type Cause, causesByProblem, pausedAutomation, standbyCredentials } from '../paging/causes.ts';
 import { isAwaitingReplacedRegion } from '../paging/outage-log.ts';
 import { getLastPagedAt } from '../problems/active-alerts.ts';
 import type { Problem } from '../problems/problem.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
+import { describeLocalAuthFailure } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
 import { getHighestEpochParameter } from '../state/published-parameter.ts';
 import type { AppliedPass } from './pass.ts';
@@ -21,8 +22,13 @@ export const withKnownCauses = (pass: PassFindings): readonly Problem[] =>
   });
 
 /** Returns the cause that a datastore's problem may share with other pages. */
-export const getProblemCause = ({ reason }: Problem, pass: Pick<AppliedPass, 'causes'>): Cause | undefined =>
-  reason === 'NotFollowing' && areAllPaused(pass) ? pausedAutomation : causesByProblem[reason];
+export const getProblemCause = (
+  { reason }: Problem,
+  pass: Pick<AppliedPass, 'causes' | 'observation'>,
+): Cause | undefined => {
+  if (reason === 'StandbyDown' && describeLocalAuthFailure(pass.observation.touchResult)) return standbyCredentials;
+  return reason === 'NotFollowing' && areAllPaused(pass) ? pausedAutomation : causesByProblem[reason];
+};
 
 /** Whether the only standby is the Region that a failover replaced, and it has not returned since. */
 export const isOnlyStandbyReplaced = ({ groups, incident: { outage } }: Observation): boolean =>

@@ -16,6 +16,7 @@ import type { Observation } from '../state/observation.ts';
 import { getHighestEpochParameter } from '../state/published-parameter.ts';
 import { areAllResponding } from '../state/roles.ts';
 import type { AppliedPass, DuePage } from './pass.ts';
+import { findPrimaryToQuery } from './primary-report.ts';
 
 /** How long clients must have been able to write before the end is paged, because the next check may fail again. */
 export const stableRecoveryMs = 30_000;
@@ -35,6 +36,8 @@ export const planRecoveryPage = (
   if (availability.state === 'unserved') return 'NotAllServed';
   if (problems.some((entry) => mustPrecedeAllClear(entry) && !getLastPagedAt(pass.state, getAlertName(entry))))
     return 'ProblemComesFirst';
+  // This Region's own checks are still being rejected, so the outage's incident stays open until another replaces it.
+  if (findPrimaryToQuery(pass) && !getLastPagedAt(pass.state, 'StandbyDown')) return 'ProblemComesFirst';
   const remainingProblems = listRemainingProblems(pass);
   // A difference that prevents this Region's parameter from being corrected may last a long time, and has already been
   // paged.

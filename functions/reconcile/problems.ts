@@ -28,6 +28,7 @@ import { isOverdue } from '../state/lock.ts';
 import { getHighestEpochParameter, getLocalParameter } from '../state/published-parameter.ts';
 import { detectOutOfSyncRegions } from './out-of-sync.ts';
 import type { Causes, PlannedPass } from './pass.ts';
+import { findPrimaryToQuery } from './primary-report.ts';
 import { describeAutomationOff, listResumeCommands } from './unresolved.ts';
 import { detectNotDemoted, detectPendingPromotion } from './writes-at-risk.ts';
 
@@ -232,7 +233,7 @@ const listUnreachableRegionProblems = ({ observation, assessment }: PlannedPass)
  * Returns the readiness findings, except those that every pass checks again. Findings of the same kind are merged into
  * one problem.
  */
-const listReadinessProblems = ({ readiness: { blockers }, observation }: PlannedPass): Problem[] =>
+const listReadinessProblems = ({ readiness: { blockers }, observation, assessment }: PlannedPass): Problem[] =>
   [...Map.groupBy(blockers, ({ reason }) => toProblemName(reason))]
     .filter(
       ([reason]) =>
@@ -244,6 +245,8 @@ const listReadinessProblems = ({ readiness: { blockers }, observation }: Planned
       // An unreadable shard does not indicate a resync. Page for it before the alarm for failing cache reads fires.
       ...(reason === 'ShardNotReplicated' &&
         findProbeFailureReason('SECONDARY', observation.touchResult) && { afterMs: transientMs }),
+      // A standby whose credentials are rejected does not repeat its checks, so the finding may be out of date.
+      ...(findPrimaryToQuery({ observation, assessment }) && { isMuted: true }),
     }));
 
 /**

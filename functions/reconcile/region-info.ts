@@ -1,5 +1,5 @@
 import type { RegionInfo } from '../contract/cross-region.ts';
-import type { ReconcileMemory } from '../contract/journal.ts';
+import type { ProbeMemory, ReconcileMemory } from '../contract/journal.ts';
 import type { Settings } from '../contract/settings.ts';
 import { findPersistentIneligibility } from '../decision/candidate.ts';
 import { isCheckOverdue, listFailoverBlockers } from '../problems/active-alerts.ts';
@@ -12,13 +12,14 @@ type RegionInfoResponse = { readonly [Member in keyof Required<RegionInfo>]: Reg
 /** The journal data that the request asks for. */
 interface StoredState extends Pick<RegionInfo, 'gameDayPause' | 'incidents'> {
   readonly state: ReconcileMemory | undefined;
+  readonly probe?: ProbeMemory | undefined;
   readonly now: number;
 }
 
 /** Builds the status that this Region reports to another Region. */
 export const buildRegionInfo = (
   { config, region, deployment = 'unknown' }: Pick<Settings, 'config' | 'region' | 'deployment'>,
-  { state, gameDayPause, incidents, now }: StoredState,
+  { state, probe, gameDayPause, incidents, now }: StoredState,
 ): RegionInfoResponse => {
   const blockers = listFailoverBlockers(state);
   // `Probe` may have stopped too, in which case this Region cannot page. The primary Region pages instead.
@@ -37,5 +38,12 @@ export const buildRegionInfo = (
     inability: findPersistentIneligibility(state, { region, now }),
     gameDayPause,
     incidents,
+    lastWriteAgeMs: probe && getLastWriteAgeMs(probe, now),
   };
 };
+
+/** A primary's test write is its heartbeat. A secondary's heartbeat advances by replication, which proves nothing. */
+const getLastWriteAgeMs = ({ role, failedWrite, shards }: ProbeMemory, now: number): number | undefined =>
+  role === 'PRIMARY' && !failedWrite && shards.length > 0
+    ? Math.max(0, ...shards.map(({ heartbeatMovedAt = 0 }) => now - heartbeatMovedAt))
+    : undefined;

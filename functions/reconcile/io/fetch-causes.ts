@@ -4,6 +4,7 @@ import type { Region } from '../../contract/region.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import { listOutOfSyncRegions } from '../out-of-sync.ts';
 import type { Causes, PlannedPass, ReconcilePorts } from '../pass.ts';
+import { findPrimaryToQuery, withPrimaryReport } from '../primary-report.ts';
 
 type FunctionPorts = Pick<ReconcilePorts, 'functions'>;
 
@@ -14,6 +15,17 @@ type FunctionPorts = Pick<ReconcilePorts, 'functions'>;
 export const fetchCauses = async (ports: FunctionPorts, pass: PlannedPass): Promise<Causes> => {
   const [gameDayPause, blockers] = await Promise.all([fetchGameDayPause(ports, pass), fetchBlockers(ports, pass)]);
   return { gameDayPause, blockers };
+};
+
+/**
+ * Returns the pass as its pages should describe it, with the primary Region's report if this standby needs one. Never
+ * rejects: without a response, the outage is paged.
+ */
+export const fetchPrimaryReport = async ({ functions }: FunctionPorts, pass: PlannedPass): Promise<PlannedPass> => {
+  const primary = findPrimaryToQuery(pass);
+  if (primary === undefined) return pass;
+  const response = await attemptOrUnknown(() => functions.getLastWriteAgeMs(primary, pass.observation.name));
+  return { ...pass, assessment: withPrimaryReport(pass, { primary, ageMs: valueOrUndefined(response) }) };
 };
 
 /** Only the Region that runs a game day has the pause in its journal. */

@@ -24,7 +24,7 @@ import { toAutomationOffProblem, toFailureProblem, toHoldProblem, toNoticeProble
 import { announceSuccessor, syncAnnouncement } from './announce.ts';
 import { applyAction } from './apply.ts';
 import { awaitPromotion, awaitReplacedRegion, awaitSuccessor } from './await-regions.ts';
-import { fetchCauses } from './fetch-causes.ts';
+import { fetchCauses, fetchPrimaryReport } from './fetch-causes.ts';
 import { logPageFailure, pageCompletedPromotion, pageOutage } from './page-outage.ts';
 import { pageAdoption, pageKeyLoss, pageProblems } from './page-problems.ts';
 
@@ -60,13 +60,15 @@ const applyPlan = async (ports: ReconcilePorts, pass: Pass, plannedPass: Planned
     announceSuccessor(ports, plannedPass),
   ]);
   const retrigger = await startRunIfDown(ports, plannedPass);
+  // The report is only for pages, so it is fetched after the action has been applied and any due run has started.
+  const reportedPass = await fetchPrimaryReport(ports, plannedPass);
   const [{ unresolved, ...updatedPass }, primaryKeyProblem, releases, causes] = await Promise.all([
-    reconcileDns(ports, pass, { ...plannedPass, unresolved: remainingProblem }),
+    reconcileDns(ports, pass, { ...reportedPass, unresolved: remainingProblem }),
     syncAnnouncement(ports, plannedPass),
     queryReleases(ports.functions.usesClockEpochs, { ...observation, known: state, now: observation.readAt }),
     fetchCauses(ports, plannedPass),
   ]);
-  const problems = listPassProblems(plannedPass, {
+  const problems = listPassProblems(reportedPass, {
     unresolved,
     primaryKeyProblem,
     blockers: causes.blockers,

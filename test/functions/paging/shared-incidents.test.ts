@@ -28,12 +28,15 @@ const symptom: Symptom = {
   role: undefined,
 };
 const incident = { cause: 'credentials', cache: 'catalog', region: there, since: at(-300_000), expiresAt: at(1) };
+const ofStandby = { cause: 'standbyCredentials' };
 const scope = (value: Symptom['cause']['scope']) => ({ cause: { ...rejectedCredentials, scope: value } });
 
 test.each<[boolean, string, Partial<Symptom>, Partial<typeof incident>]>([
   [true, 'the same cause in another Region', {}, {}],
   [true, 'a page that it already covers', { role: 'shared' }, {}],
   [false, 'another cause', {}, { cause: 'timeout' }],
+  [true, "a standby's stale secret, for another stale secret", { cause: staleCredentials }, ofStandby],
+  [false, "a standby's stale secret, for a primary that rejects the checks", {}, ofStandby],
   [false, 'an expired lease', {}, { expiresAt: at(0) }],
   [false, 'an earlier occurrence', {}, { since: at(-300_001) }],
   [false, 'a later occurrence', {}, { since: at(300_001) }],

@@ -43,9 +43,10 @@ test.each([
   const blockers = new Map(
     theirs.map((all, index) => [`region-${index}`, all.map((reason) => ({ reason, detail: 'd' }))]),
   );
-  expect(getProblemCause(aProblem('NotFollowing'), { causes: { gameDayPause: undefined, blockers } })?.name).toBe(
-    expected,
-  );
+  expect(
+    getProblemCause(aProblem('NotFollowing'), { observation: replaced, causes: { gameDayPause: undefined, blockers } })
+      ?.name,
+  ).toBe(expected);
 });
 
 test.each([

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { RegionInfo } from '../../../functions/contract/cross-region.ts';
 import { buildRegionInfo } from '../../../functions/reconcile/region-info.ts';
+import { probeMemory } from '../../support/readings.ts';
 import { ago, config, configWith, instant, now, west } from '../../support/sessions.ts';
 
 const received = (...given: Parameters<typeof buildRegionInfo>) =>
@@ -28,4 +29,17 @@ test('the response reaches the other Region with the member names that existing 
     obstacles: [{ reason: 'StandbySilent' }],
     inability: 'its cache is down',
   });
+});
+
+const written = (seconds: number) => ({ shard: `${seconds}`, heartbeatMovedAt: ago(seconds) });
+
+test.each<[number | undefined, string, Parameters<typeof probeMemory>[0]]>([
+  [20_000, 'the slowest shard was written then', {}],
+  [now, 'a shard has never been written', { shards: [written(5), { shard: 'new' }] }],
+  [undefined, 'the last write failed', { failedWrite: { to: west, refusal: 'OOM' } }],
+  [undefined, 'the heartbeat is replicated from another Region', { role: 'SECONDARY' }],
+  [undefined, 'no shard has been read', { shards: [] }],
+])('the age of the last write is %s if %s', (expected, _, parts) => {
+  const probe = probeMemory({ role: 'PRIMARY', shards: [written(5), written(20)], ...parts });
+  expect(received({ config, region: west }, { state: undefined, probe, now }).lastWriteAgeMs).toBe(expected);
 });

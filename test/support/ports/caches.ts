@@ -149,6 +149,7 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
     concurrency: () => hooks.around('functions.concurrency', () => 1000),
     listFailoverBlockers: (region) => hooks.around(`functions.listFailoverBlockers ${region}`, () => []),
     listSharedIncidents: (region) => hooks.around(`functions.listSharedIncidents ${region}`, () => []),
+    getLastWriteAgeMs: (region) => hooks.around(`functions.getLastWriteAgeMs ${region}`, () => undefined),
     getGameDayPause: (region) => hooks.around(`functions.getGameDayPause ${region}`, () => undefined),
     getIneligibilityReason: (region) => hooks.around(`functions.getIneligibilityReason ${region}`, () => undefined),
     isAnnouncingPrimary: (region) => hooks.around(`functions.isAnnouncingPrimary ${region}`, () => true),

@@ -1,0 +1,91 @@
+import { randomUUID } from 'node:crypto';
+import { expect, test } from '@jest/globals';
+import { minuteMs } from '../../functions/shared/time.ts';
+import type { Incident } from '../explore/pager.ts';
+import { collectIncidents, initDefaults } from '../stage/nights.ts';
+import type { Stage } from '../stage/stage.ts';
+import { skipped, withRelease } from '../upgrade/played.ts';
+import { releasedHandlers } from '../upgrade/released.ts';
+import { away, home, saying, told } from './with-gdf.ts';
+
+const setting = { ...initDefaults, profile: 'economy', shape: 'secret' } as const;
+
+const storePassword = ({ people, caches }: Stage, region: string): void =>
+  people.putSecret(region, JSON.stringify({ password: caches.password }));
+
+/** Rotates the password, and stores it only in the given Regions. */
+const rotate = (stage: Stage, updated: readonly string[] = [home]): Promise<void> => {
+  // Stories reuse execution environments, whose cached secret must not match another story's password.
+  stage.caches.rotate(randomUUID());
+  for (const region of updated) storePassword(stage, region);
+  return stage.advance(7 * minuteMs);
+};
+
+const summarise = (incidents: readonly Incident[]): string[] =>
+  incidents.map(
+    ({ region, subject, resolvedAt }) =>
+      `${region} ${/HELD|StandbyDown/.exec(subject)?.[0]} ${Number.isFinite(resolvedAt) ? 'resolved' : 'open'}`,
+  );
+
+const findPage = (stage: Stage, subject: RegExp): string =>
+  String(
+    stage.see.pages().find(({ region, detail }) => region === away && subject.test(String(detail?.subject)))?.detail
+      ?.message,
+  );
+
+test.each(['economy', 'fast'] as const)(
+  'with %s, a stale secret in the standby is StandbyDown and no outage, until the secret is corrected',
+  (profile) =>
+    told({ ...setting, profile }, async (stage, gdf) => {
+      const incidents = await collectIncidents(stage, async () => {
+        await rotate(stage);
+        expect((await gdf('gdf status')).text).not.toContain('outage');
+        expect(await gdf('gdf ready')).toMatchObject(saying(1, /StandbyDown/));
+        storePassword(stage, away);
+        await stage.advance(5 * minuteMs);
+      });
+      expect(summarise(incidents)).toEqual([`${away} StandbyDown resolved`]);
+      expect(findPage(stage, /StandbyDown/)).toMatch(
+        /^(The cache accepts writes|Clients can write): us-east-1 reports.*Check the secret in us-west-2/s,
+      );
+    }),
+);
+
+test.each<[string, (stage: Stage) => unknown]>([
+  ['its cache fails', ({ caches }) => caches.nemesis.kill({ ...caches.clusterIn(home), nodes: 'all' })],
+  ['its Region is lost', ({ network }) => network.blackout(home)],
+  [
+    'its Reconcile does not respond',
+    ({ faults }) => faults.add({ service: 'lambda', region: home }, { kind: '500-before' }),
+  ],
+  ['its checks stop', ({ functions }) => functions.setSchedule(home, 'Probe', false)],
+])('the standby with a stale secret pages an outage of the primary if %s', (fault, harm) =>
+  told(setting, async (stage) => {
+    await rotate(stage);
+    harm(stage);
+    // The last write counts for another three minutes if nothing contradicts it.
+    const later = await collectIncidents(stage, () => stage.advance((fault === 'its checks stop' ? 8 : 5) * minuteMs));
+    expect(summarise(later)).toContain(`${away} HELD open`);
+    expect(stage.see.published(away)?.primaryRegion).toBe(home);
+  }),
+);
+
+test("if only the primary Region's secret is corrected, the end of the outage says that StandbyDown remains", () =>
+  told(setting, async (stage) => {
+    await rotate(stage, []);
+    storePassword(stage, home);
+    await stage.advance(8 * minuteMs);
+    expect(findPage(stage, /^OK.*outage/)).toContain('Still open: StandbyDown');
+  }));
+
+withRelease.each([home, away])(`a stale secret is paged as an outage while %s runs 0.8.0${skipped}`, async (old) => {
+  const code = await releasedHandlers('0.8.0');
+  await told(
+    setting,
+    async (stage) => {
+      expect(summarise(await collectIncidents(stage, () => rotate(stage)))).toEqual([`${away} HELD open`]);
+      expect(stage.history.entries.filter(({ detail }) => detail?.message === 'step failed')).toEqual([]);
+    },
+    (region) => (region === old ? code : undefined),
+  );
+});
