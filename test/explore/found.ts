@@ -625,6 +625,16 @@ export const found: readonly {
     },
   },
   {
+    fault: 'A stale secret in the standby is paged as an outage of the healthy primary.',
+    profile: 'economy',
+    shape: 'secret',
+    sequence: {
+      automation: 'approve',
+      steps: [{ act: 'secret-stale', region: 1, after: 'the beginning', seconds: 0, minutes: 0 }],
+      lastsMinutes: 8,
+    },
+  },
+  {
     fault: 'An open incident for a stale secret masks a Region outage.',
     profile: 'economy',
     shape: 'secret',

@@ -1,8 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { event, fault, incident, type StoryOverrides, story, until, west } from './a-story.ts';
+import { event, fault, incident, page, type StoryOverrides, story, until, west } from './a-story.ts';
 import { incidentIsOpen } from './rules/incident-is-open.ts';
 import { incidentIsTimely } from './rules/incident-is-timely.ts';
 import { noSilence } from './rules/no-silence.ts';
+import { staleSecretIsNoOutage } from './rules/stale-secret-is-no-outage.ts';
 import { MINUTE_MS as minute, type SeenAlert } from './story.ts';
 
 const own = (from: number, to: number) => incident(from, to, { says: { kind: 'began' } });
@@ -90,4 +91,13 @@ test.each<[isReported: boolean, when: string, more: StoryOverrides]>([
   ],
 ])('the judge misses the incident of a backed-up cache: %s, if %s', (isReported, _, more) => {
   expect(incidentIsTimely(story({ isCache: true, events: [], ...more })).length > 0).toBe(isReported);
+});
+
+test.each([
+  [1, "only the standby's secret is stale", [event(0, 'secret-stale', west)]],
+  [0, "the primary's secret is stale", [event(0, 'secret-stale')]],
+  [0, 'there is another fault', [event(0, 'secret-stale', west), fault]],
+])('the judge has %i findings for an outage page if %s', (count, _, events) => {
+  const pages = [page(4, 'held', { outage: '2026-11-23T12:00:00Z' })];
+  expect(staleSecretIsNoOutage(story({ events, pages }))).toHaveLength(count);
 });

@@ -38,6 +38,7 @@ import { pagerCatchesUp } from './rules/pager-catches-up.ts';
 import { proofComesFirst } from './rules/proof-comes-first.ts';
 import { readyMeansReady } from './rules/ready-means-ready.ts';
 import { servicesFollow } from './rules/services-follow.ts';
+import { staleSecretIsNoOutage } from './rules/stale-secret-is-no-outage.ts';
 import { statusIsTrue } from './rules/status-is-true.ts';
 import { staysInDeployment } from './rules/stays-in-deployment.ts';
 import { strayWritesAreReported } from './rules/stray-writes-are-reported.ts';
@@ -155,6 +156,7 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[], R
   ["the old cluster's incident", oldClusterIncidentIsTrue, 'truth'],
   ['asked', survivorActs, 'service'],
   ['left asleep', noFalseIncidents, 'service'],
+  ['a stale secret is no outage', staleSecretIsNoOutage, 'service'],
   ['status is true', statusIsTrue, 'truth'],
   ['ready means ready', readyMeansReady, 'service'],
   ['advice works', adviceWorks, 'service'],
