@@ -102,3 +102,26 @@ test('the last page waits while the clusters cannot be read, and is sent again i
     await wait(stage, 11);
     expect(pagesLike(stage, lastPage)).toHaveLength(1);
   }));
+
+test.each([
+  ['of one cache', 'spares', [['catalog']]],
+  ['of several caches', 'caches', [['catalog'], ['carts', 'legacy']]],
+] as const)('the incident for the clients %s that have moved ends with the last move home', (_, shape, moves) =>
+  told({ ...settings, shape }, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    stage.network.blackout(home);
+    await wait(stage, 5);
+    await gdf('gdf restore --all');
+    await wait(stage, 10);
+    let lastMoveAt = 0;
+    const incidents = await collectIncidents(stage, async () => {
+      stage.network.heal(home);
+      for (const names of moves) {
+        await wait(stage, 10);
+        lastMoveAt = stage.now();
+        expect(await gdf(`gdf move ${names.join(' ')} --region ${home} --keep-writing`)).toMatchObject({ status: 0 });
+      }
+    });
+    expect(incidents.map(({ resolvedAt }) => Number.isFinite(resolvedAt) && resolvedAt > lastMoveAt)).toEqual([true]);
+  }),
+);
