@@ -41,6 +41,7 @@ import { readyMeansReady } from './rules/ready-means-ready.ts';
 import { recoveryEnds } from './rules/recovery-ends.ts';
 import { recoveryPagesAreTrue } from './rules/recovery-pages-are-true.ts';
 import { servicesFollow } from './rules/services-follow.ts';
+import { staleSecretIsNoOutage } from './rules/stale-secret-is-no-outage.ts';
 import { statusIsTrue } from './rules/status-is-true.ts';
 import { staysInDeployment } from './rules/stays-in-deployment.ts';
 import { strayWritesAreReported } from './rules/stray-writes-are-reported.ts';
@@ -158,6 +159,7 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[], R
   ["the old cluster's incident", oldClusterIncidentIsTrue, 'truth'],
   ['asked', survivorActs, 'service'],
   ['left asleep', noFalseIncidents, 'service'],
+  ['a stale secret is no outage', staleSecretIsNoOutage, 'service'],
   ['status is true', statusIsTrue, 'truth'],
   ['ready means ready', readyMeansReady, 'service'],
   ['advice works', adviceWorks, 'service'],

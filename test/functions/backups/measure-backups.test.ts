@@ -17,6 +17,7 @@ const aRegion = (clusters: Readonly<Record<string, ClusterView>> = {}, region = 
   const notes = new Map<string, string>();
   const files = [...manifest.shards, { key: `${manifest.backup}.json` }];
   const ports = {
+    log: { warn: () => {} },
     clock: { now: () => new Date(seen.at) },
     clusters: { read: async (name: string) => clusters[name], remove: async (name: string) => seen.removed.push(name) },
     executions: { status: async () => ({ state: 'ended' }) },
@@ -79,7 +80,7 @@ test.each([
   expect(seen.removed).toEqual(removed);
 });
 
-test('a cluster that cannot be deleted is paged after two hours, every day, and when it is gone', async () => {
+test('a cluster that cannot be deleted is paged after two hours, a day later, and when it is gone', async () => {
   const clusters: Record<string, ClusterView> = { [id]: { ...ours, status: 'available' } };
   const { ports, seen, turnsFor } = aRegion(clusters);
   ports.clusters.remove = refuse;
@@ -127,7 +128,7 @@ test('the home Region reports the settings to add while clients are away, and re
 });
 
 test.each([
-  [{}, /not currently affected.*\nNo action is needed/],
+  [{}, /not currently affected.*\nThis page requires no action/],
   [{ outage: {} }, /Resolved: RestoreWouldFail.\ncatalog may be down.*gdf status catalog/],
   [{ outage: { replaced: 'us-east-1' } }, /Resolved: RestoreWouldFail. Clients are not currently affected/],
 ])('a resolved finding says that no action is needed only without an outage: %j', async (incident, words) => {
@@ -145,4 +146,12 @@ test('a check that failed is repeated in the next pass', async () => {
   ports.prerequisites.versions = refuse;
   await turnsFor(15 * minuteMs);
   expect([seen.ages.length, seen.pages]).toEqual([3, []]);
+});
+
+test('the reminders about a cluster that cannot be deleted back off', async () => {
+  const { ports, seen, turnsFor } = aRegion({ [id]: { ...ours, status: 'available' } });
+  ports.clusters.remove = refuse;
+  // After 2, 26, 50 and 75 hours. The next is due after 113.
+  await turnsFor(110 * hourMs);
+  expect(seen.pages).toHaveLength(4);
 });
