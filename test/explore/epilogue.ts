@@ -1,5 +1,6 @@
 import type { Stage } from '../stage/stage.ts';
 import { isRealMove, type Mover } from './mover.ts';
+import { outlastsStory } from './pager.ts';
 import { wrapOutput } from './readings/reading.ts';
 import { advisedIn, asksForRestoreSettings } from './readings/remaining.ts';
 import { showsStillWriting } from './readings/words.ts';
@@ -18,6 +19,8 @@ export interface Epilogue {
   readonly stillAdvised?: string | undefined;
   /** The engineer gave up, because of this datastore or cache or another one. */
   readonly hasGivenUp?: boolean;
+  /** Nothing remains for any datastore or cache. Those that recover together share their last page. */
+  readonly areAllFinished?: boolean;
 }
 
 /** How often the engineer takes a command from `gdf status`. */
@@ -45,6 +48,8 @@ export const playEpilogue = async (engineer: Engineer): Promise<readonly Story[]
   const parts = recordings.map(({ story, copy }) => ({ story, before: copy() }));
   recordings[0]?.story.events.push({ at: stage.now(), what: 'the engineer follows gdf status', by: 'nobody' });
   const stillAdvised = await followStatus(engineer);
+  const areAllFinished = recordings.every(({ story }) => isFinished(story, stage.now()));
+  const outcome = { areAllFinished, hasGivenUp: stillAdvised !== undefined };
   return parts.map(({ story, before }) => {
     const isOwn = (line: string): boolean => concerns(line, { name: story.name, config: stage.config });
     story.endedAt = stage.now();
@@ -54,7 +59,7 @@ export const playEpilogue = async (engineer: Engineer): Promise<readonly Story[]
       epilogue: {
         story,
         commands,
-        hasGivenUp: stillAdvised !== undefined,
+        ...outcome,
         ...(stillAdvised && isOwn(stillAdvised) && { stillAdvised }),
       },
     };
@@ -66,6 +71,7 @@ const followStatus = async (engineer: Engineer): Promise<string | undefined> => 
   const { stage, mover, recordings } = engineer;
   const isUnfinished = ({ story }: Recording): boolean => listDoable(story, stage.now()).length > 0;
   let [steps, actedAt, finishedAt] = [0, stage.now(), Infinity];
+  const checked = new Set<string>();
   let blocked: readonly string[] = [];
   for (;;) {
     const status = wrapOutput(await mover.run('gdf status'));
@@ -79,6 +85,10 @@ const followStatus = async (engineer: Engineer): Promise<string | undefined> => 
       [actedAt, finishedAt] = [stage.now(), Infinity];
       continue;
     }
+    for (const check of advisedIn(status).filter((each) => each.startsWith('gdf ready') && !checked.has(each))) {
+      checked.add(check);
+      await mover.run(check);
+    }
     if (showsStillWriting(status)) mover.writers.restartedAt = stage.now();
     finishedAt = recordings.some(isUnfinished) ? Infinity : Math.min(finishedAt, stage.now());
     if (stage.now() >= (finishedAt < Infinity ? finishedAt + LAST_PAGE_MS : actedAt + MAX_WAIT_MS)) return undefined;
@@ -86,23 +96,26 @@ const followStatus = async (engineer: Engineer): Promise<string | undefined> => 
   }
 };
 
-/** A failback requires `restore` settings for the home Region (docs/backup-reference.md), and no story can add them. */
-const needsDeployment = ({ lacksRestoreAtHome = false, commands }: Story): boolean =>
-  lacksRestoreAtHome && commands.some(({ line, ...output }) => /^gdf (status|move)/.test(line) && asksForRestoreSettings(output));
+/**
+ * What remains at a time, unless it waits for a deployment. No story can rebuild a Global Datastore after a separation,
+ * or add the `restore` settings for the home Region that a failback requires (docs/backup-reference.md).
+ */
+export const listDoable = (story: Story, at: number): readonly Unfinished[] => {
+  const unfinished = story.isCopy || isSeparated(story) ? [] : listUnfinished(story, at);
+  const needsSettings = story.lacksRestoreAtHome && story.commands.some(asksForRestoreSettings);
+  return needsSettings && unfinished.includes('it is away from home') ? [] : unfinished;
+};
 
-/** What remains at a time, and the engineer could finish. */
-export const listDoable = (story: Story, at: number): readonly Unfinished[] =>
-  story.isCopy
-    ? []
-    : listUnfinished(story, at).filter((what) => what !== 'it is away from home' || !needsDeployment(story));
+const isSeparated = (story: Story): boolean => !story.isCache && outlastsStory(story, 'Separated');
+
+const isFinished = (story: Story, at: number): boolean =>
+  story.isCopy || (!isSeparated(story) && listUnfinished(story, at).length === 0);
 
 /** The engineer knows the usual primary Region, and accepts the data that a cache has now. */
 const isTask = ({ recordings }: Engineer, line: string): boolean =>
   /^gdf (backup|cleanup) /.test(line) ||
   (line.startsWith('gdf move ') &&
-    recordings.some(
-      ({ story }) => line.includes(story.name) && line.includes(`--region ${story.home}`) && !needsDeployment(story),
-    ));
+    recordings.some(({ story }) => line.includes(story.name) && line.includes(`--region ${story.home}`)));
 
 /** Runs a command, and what its output leads to. Returns false if that ends without a change. */
 const follow = async (engineer: Engineer, line: string, earlier: readonly string[] = []): Promise<boolean> => {

@@ -297,7 +297,7 @@ test.each([
   expect(lines.filter((line) => !/status|--dry-run/.test(line)).map(verbOf)).toEqual(verbs);
 });
 
-test('the engineer stops where gdf move asks for the restore settings of the home Region', async () => {
+test('the engineer stops where gdf asks for the restore settings of the home Region', async () => {
   const { findings, stories } = await judgedOnce(stayedAway, cache);
   expect(findings).toEqual([]);
   expect(stories[0]?.epilogue?.story.looks.at(-1)?.writer).toBe('us-west-2');

@@ -6,13 +6,22 @@ import type { Epilogue } from './epilogue.ts';
 import { collectStoryFindings } from './judge.ts';
 import { FORGOTTEN, type LostWrite, MINUTE_MS as minute } from './story.ts';
 
-type Overrides = StoryOverrides & Pick<Epilogue, 'stillAdvised'>;
+type Overrides = StoryOverrides & Pick<Epilogue, 'stillAdvised' | 'areAllFinished'>;
 
 /** The kinds of finding of one rule, in a story whose epilogue lasts from minute 10 to minute 30. */
-const kindsOf = (rule: string, { stillAdvised, commands = [], ...more }: Overrides): readonly string[] => {
+const kindsOf = (
+  rule: string,
+  { stillAdvised, areAllFinished = true, commands = [], ...more }: Overrides,
+): readonly string[] => {
   const all = [...commands, ran(29, 'gdf status')];
   const whole = story({ events: [], commands: all, ...more });
-  const epilogue = { story: whole, commands: all, stillAdvised, hasGivenUp: stillAdvised !== undefined };
+  const epilogue = {
+    story: whole,
+    commands: all,
+    stillAdvised,
+    areAllFinished,
+    hasGivenUp: stillAdvised !== undefined,
+  };
   return collectStoryFindings(story({ events: [], isCache: whole.isCache, endedAt: 10 * minute, epilogue })).flatMap(
     ({ kind }) => kind.split(`${rule}: `)[1] ?? [],
   );
@@ -38,7 +47,7 @@ const clientsMoved = (to?: number) => incident(6, to, { closedBy: 'person', says
 const move = `gdf move sessions --region ${east}`;
 const dryRun = (loses: string) =>
   ran(11, `${move} --dry-run`, { result: `sessions  backup  ${loses}  passed\n  ${move} --keep-writing` });
-const noSettings = ran(11, `${move} --dry-run`, { status: 1, result: `Add backups.sessions.restore\n  ${move}` });
+const noSettings = ran(11, 'gdf ready sessions', { status: 1, result: 'Add this to backups.sessions.restore.' });
 
 test.each<[kind: string, when: string, more: Overrides]>([
   ['nothing', 'nothing remains', {}],
@@ -51,6 +60,7 @@ test.each<[kind: string, when: string, more: Overrides]>([
     { commands: [ran(11, `${move} --dry-run`, { status: 1, result: 'First run:\n  gdf cleanup old' })] },
   ],
   ['the list is empty, and it is away from home', 'it has failed over', away],
+  ['nothing', 'it has left its Global Datastore', { ...away, pages: [page(5, 'separated')] }],
   ['nothing', 'an operator has chosen that Region', chosen],
   ['nothing', 'gdf asks for the missing settings', { ...away, lacksRestoreAtHome: true, commands: [noSettings] }],
   ['the list is empty, and it is away from home', 'they are not missing', { ...away, commands: [noSettings] }],
@@ -66,6 +76,7 @@ test.each<[kind: string, when: string, more: Overrides]>([
     { ...cache, ...until(20, { otherClusters: ['old'] }), commands: [ran(12, 'gdf status', { result: nothingToDo })] },
   ],
   ['no last page', 'a paged list is finished', { pages: [list] }],
+  ['nothing', 'another cache still has a task', { pages: [list], areAllFinished: false }],
   ['nothing', 'the last page follows', { pages: [list, complete(20)] }],
   ['nothing', 'the journal has lost the list', { pages: [list], events: [event(9, 'journal-restored', west)] }],
 ])('the end of a recovery has the finding "%s" if %s', (kind, _, more) => {

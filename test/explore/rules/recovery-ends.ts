@@ -44,7 +44,7 @@ const reachesEmptyList: Check = ({ story, stillAdvised }) =>
 const commandsWork: Check = ({ story, commands }) =>
   commands
     .filter((command) => (isDryRun(command.line) ? advisedIn(command).length === 0 : command.status !== 0))
-    .filter((command) => !isStatus(command))
+    .filter(({ line }) => !/^gdf (status|ready)/.test(line))
     .map((command) => ({
       kind: `${verbOf(command.line)} ${isDryRun(command.line) ? '--dry-run leads nowhere' : 'fails'}`,
       requirement: 'service',
@@ -76,10 +76,10 @@ const emptyListIsTrue: Check = ({ story, commands, hasGivenUp }) => {
 };
 
 /** A list that was paged gets its last page, unless the journal has lost it (docs/safety.md). */
-const lastPageIsSent: Check = ({ story, hasGivenUp }) => {
+const lastPageIsSent: Check = ({ story, areAllFinished, hasGivenUp }) => {
   const { name, pages, endedAt, looks, home } = story;
   const list = pages.findLast((page) => withTasksIn(page)?.includes(name));
-  const isFinished = looks.at(-1)?.writer === home && listUnfinished(story, endedAt).length === 0;
+  const isFinished = areAllFinished && looks.at(-1)?.writer === home;
   if (!list || !isFinished || hasGivenUp || isForgotten(story, list)) return [];
   return pages.some((page) => page.at > list.at && isRecoveryComplete(page))
     ? []
