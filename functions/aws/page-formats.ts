@@ -31,6 +31,7 @@ export const resolutionNotes: Readonly<Record<Resolver, string>> = {
   pruning: describeResolution('when a backup run in this Region succeeds'),
   restore: describeResolution('after the next successful restore'),
   cutover: describeResolution('when the clients are moved to another cluster'),
+  cleanup: describeResolution('when the old clusters in this Region have been deleted, or the clients are moved again'),
   writes: describeResolution('when a restore moves the clients, or their Region recovers'),
   test: describeResolution('when a restore test passes'),
   publication: describeResolution('when the remaining steps of the failover are complete'),

@@ -1,6 +1,7 @@
 import type { BackupReport, BackupState } from '../contract/backup-run.ts';
 import type { RestoreReport, RestoreState } from '../contract/restore.ts';
 import type { Recoveries, Recovery } from '../contract/tracked-incidents.ts';
+import type { LocalCache } from './catalog.ts';
 
 /* What resolves the incident of a backup or a restore, and what a finished run proves. Everything here is pure. */
 
@@ -41,10 +42,15 @@ export const getRestoreRecoveries = (
   return outcome === 'held' && cluster?.isOver && !asked?.existing ? { restore: closedAt } : {};
 };
 
+/** Clients that have been moved to their home Region are not going to be moved again. */
+export const getMissedCutoverRecovery = ({ cache, localRegion }: LocalCache): Recovery =>
+  localRegion === cache.home ? 'cutover' : 'cleanup';
+
 /** `servedSince` is the end of the last outage, if this Region has recorded one. */
 export const getCutoverRecoveries = (movedAt: string | undefined, servedSince?: string): Recoveries => ({
   restore: movedAt,
   cutover: movedAt,
+  cleanup: movedAt,
   writes: [movedAt, servedSince].filter(Boolean).toSorted().at(-1),
 });
 

@@ -15,7 +15,13 @@ export const RemainingTask = z.discriminatedUnion('kind', [
   /** A failover has ended in the configured home. Nothing enforces that setting, so `to` may be the real one. */
   z.object({ kind: z.literal('reverse'), name: z.string(), to: Region }),
   /** These clusters are billed, but the parameter does not point to them. */
-  z.object({ kind: z.literal('cleanup'), name: z.string(), clusters: z.array(Cluster).readonly() }),
+  z.object({
+    kind: z.literal('cleanup'),
+    name: z.string(),
+    clusters: z.array(Cluster).readonly(),
+    /** They leave a Region without a free cluster ID. */
+    blocksRestore: z.boolean().optional(),
+  }),
 ]);
 export type RemainingTask = z.infer<typeof RemainingTask>;
 

@@ -9,11 +9,22 @@ import { Instant } from './region.ts';
  * - `pruning`: a backup run in this Region that has deleted the expired backups.
  * - `restore`: a restore that has created its cluster, or a cutover.
  * - `cutover`: clients are moved to another cluster in either Region.
+ * - `cleanup`: a cutover, or this Region has no cluster of the cache left.
  * - `writes`: a cutover, or the end of the outage.
  * - `test`: a passed restore test with the default backup and node type.
  * - `publication`: the DNS record and the key point to the primary.
  */
-export const Recovery = z.enum(['backup', 'keys', 'pruning', 'restore', 'cutover', 'writes', 'test', 'publication']);
+export const Recovery = z.enum([
+  'backup',
+  'keys',
+  'pruning',
+  'restore',
+  'cutover',
+  'cleanup',
+  'writes',
+  'test',
+  'publication',
+]);
 export type Recovery = z.infer<typeof Recovery>;
 
 /** The last time at which each recovery is known to have happened. */

@@ -71,7 +71,7 @@ export interface Causes {
   /** A game day's pause, as recorded by the Region that runs the game day. */
   readonly gameDayPause: GameDayPause | undefined;
   /**
-   * The problems in each Region that is out of sync with this one, and in each standby while clients cannot write. A
+   * The problems in each Region that is out of sync with this one, in the target of a failback, and in each standby while clients cannot write. A
    * Region that did not respond has no entry.
    */
   readonly blockers: ReadonlyMap<Region, readonly FailoverBlocker[]>;

@@ -1,6 +1,7 @@
 import { advice, gdf } from '../contract/advice.ts';
 import type { Config } from '../contract/config.ts';
 import type { Page } from '../contract/page.ts';
+import type { RemainingTask } from '../contract/recovery.ts';
 import type { Region } from '../contract/region.ts';
 import type { DueRecoveryPage } from './plan-pages.ts';
 
@@ -26,10 +27,13 @@ export const buildRecoveryPage = ({ config, region }: Sender, { kind, names, tas
       summary: `These tasks remain for ${names.join(', ')}. None of them happens automatically.`,
       tasks,
       facts: [
+        ...(tasks.some(blocksRestore)
+          ? ['Until then, a Region cannot host the next restore. That opens a RestoreWouldFail incident within a day.']
+          : []),
         advice`For the current list, run: ${gdf('status')}`,
         kind === 'list'
-          ? 'You will get one reminder in about 12 hours, and a last page when no task remains.'
-          : 'To leave things as they are, do nothing. You will not be reminded again.',
+          ? 'You will get one reminder in about 12 hours, and a page when no task remains.'
+          : 'This is the last reminder of this list.',
       ],
     };
   const backedUp = names.filter((name) => Object.hasOwn({ ...config.backups }, name));
@@ -41,10 +45,13 @@ export const buildRecoveryPage = ({ config, region }: Sender, { kind, names, tas
     action: advice`To check for other problems, run: ${gdf('status')}`,
     facts:
       backedUp.length === 0
-        ? []
+        ? ['Applications may still be restarting after the switchover. Check that they can write.']
         : [
             `${backedUp.join(', ')} ${backedUp.length > 1 ? 'each have' : 'has'} a current backup, and no inactive cluster.`,
             'AWS bills you for any final snapshots, named final-*, until you delete them.',
           ],
   };
 };
+
+const blocksRestore = (task: RemainingTask): boolean =>
+  task.kind === 'cleanup' ? task.blocksRestore === true : task.kind === 'freeId' || task.kind === 'configure';

@@ -23,8 +23,8 @@ export interface DueRecoveryPage {
   readonly tasks: readonly RemainingTask[];
 }
 
-/** Long enough for the services to restart after a cutover, and for the other caches to join the list. */
-const listDelayMs = 10 * minuteMs;
+/** Long enough for the services to restart after a cutover, and for writes to the old cluster to be found. */
+const listDelayMs = 15 * minuteMs;
 const reminderDelayMs = 12 * hourMs;
 /** A later recovery has its own pages, so that a cache that is staying away does not hold them back. */
 const joinWithinMs = hourMs;

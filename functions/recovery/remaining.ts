@@ -46,9 +46,12 @@ export interface CacheFacts extends Facts {
   readonly clusters: readonly (Cluster & { readonly view: CallResult<ClusterView | undefined> })[];
   /** Undefined if there is none, or the backups could not be read. */
   readonly lastGoodBackup: Pick<Manifest, 'backup' | 'dataFrom'> | undefined;
-  /** An operator must first decide whether to keep the data, and may need an inactive cluster for that. */
-  readonly isDataSuspect: boolean;
+  /** Keys may have been lost, or clients still write to an inactive cluster. An operator must deal with that first. */
+  readonly isDataAtRisk: boolean;
 }
+
+/** The problems of a standby that rule out a switchover to it. */
+export const standbyFaults: readonly string[] = ['StandbyDown', 'ReplicationStopped'];
 
 /** The manual says to list a datastore's usual primary last in `preference`. */
 export const getHomeRegion = (cache: BackedUpCache | Datastore): Region | undefined =>
@@ -97,9 +100,9 @@ const canSwitchOver = ({ groups, published, parameter, down }: DatastoreFacts, t
 const backupGraceMs = hourMs;
 
 const listCacheTasks = (facts: CacheFacts): RemainingTasks => {
-  const { name, cache, parameter, clusters, lastGoodBackup, isDataSuspect, now } = facts;
+  const { name, cache, parameter, clusters, lastGoodBackup, isDataAtRisk, now } = facts;
   const statuses = clusters.map(({ view }) => (view.outcome === 'answered' ? view.value?.status : 'unread'));
-  if (isDataSuspect || statuses.includes('unread') || statuses.includes('creating')) return undefined;
+  if (isDataAtRisk || statuses.includes('unread') || statuses.includes('creating')) return undefined;
   const backedUpAt = lastGoodBackup && Date.parse(lastGoodBackup.dataFrom);
   const isMissed = backedUpAt !== undefined && now - backedUpAt > parseIntervalMs(cache.every) + backupGraceMs;
   const tasks: readonly RemainingTask[] = [
@@ -127,13 +130,18 @@ const listClusterTasks = (facts: CacheFacts, active: Cluster): readonly Remainin
     .filter((cluster) => cluster !== prepared && (cluster.region !== active.region || cluster.id !== active.id))
     .filter((cluster) => isBilledToCache(cache, cluster))
     .map(({ region, id }) => ({ region, id }));
-  const canMove = prepared !== undefined || homeClusters.some(({ view }) => !valueOrUndefined(view));
+  const hasFreeId = (region: Region): boolean =>
+    clusters.some((cluster) => cluster.region === region && !valueOrUndefined(cluster.view));
+  const canMove = prepared !== undefined || hasFreeId(cache.home);
   const blocking = isAway && !canMove ? inactive.filter(({ region }) => region === cache.home) : [];
   const others = inactive.filter((cluster) => !blocking.includes(cluster));
+  const blocksRestore = others.some(({ region }) => !hasFreeId(region));
   return [
     ...(blocking.length > 0 ? [{ kind: 'freeId', name, clusters: blocking } as const] : []),
     ...(isAway && blocking.length === 0 ? [{ kind: 'failback', name, to: cache.home } as const] : []),
-    ...(others.length > 0 ? [{ kind: 'cleanup', name, clusters: others } as const] : []),
+    ...(others.length > 0
+      ? [{ kind: 'cleanup', name, clusters: others, ...(blocksRestore && { blocksRestore }) } as const]
+      : []),
   ];
 };
 

@@ -1,7 +1,6 @@
 import { Duration } from 'aws-cdk-lib';
 import { ScheduleExpression } from 'aws-cdk-lib/aws-scheduler';
 import type { Construct } from 'constructs';
-import { sharesIncidents } from '../../functions/contract/shared-incidents.ts';
 import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
 import type { Grants } from './grants/all-grants.ts';
 import type { BackupGrants } from './grants/backups.ts';
@@ -193,7 +192,7 @@ export const createMonitorFunctions = (
       grants.publishPages,
       grants.checkRestoreReadiness,
       ...(canRestore ? readinessGrants : []),
-      ...(sharesIncidents(context.config) && hasRoom(context) ? [grants.queryIncidents] : []),
+      ...(hasRoom(context) ? [grants.queryIncidents] : []),
     ],
   });
   const schedule = new EveryMinute(scope, 'EveryMinute', { context, target: watchFunction });

@@ -110,7 +110,7 @@ test.each([
     regions: [east, west].map((region) => ({ region, published, notes, cluster: answered({ status: 'available' }) })),
   };
   const text = textOf(overviewOf({ caches: [restored, { ...downCache('b'), run }] }));
-  expect(text.match(/^To preview a failback|^A failback needs/gm) ?? []).toHaveLength(count);
+  expect(text.match(/^A failback of a needs restore settings/gm) ?? []).toHaveLength(count);
 });
 
 test('gdf restore --all is only suggested if every cache that is down needs a restore', () => {

@@ -35,6 +35,7 @@ const finders: Readonly<Record<Resolver, Finder>> = {
   test: findResult(({ outcome, region }, alert) => outcome === 'passed' && region === alert.region),
   restore: findCutover,
   cutover: findCutover,
+  cleanup: findCutover,
   writes: (story, alert) => findCutover(story, alert) ?? findEndOfOutage(story, alert),
   publication: (story, { at }) =>
     snapshotsBetween(story, Math.max(at, story.healedAt), Infinity).find(

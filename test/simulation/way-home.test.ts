@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import type { Gdf } from '../stage/actors/gdf.ts';
+import { moveToSpare, startForgottenWriter } from '../stage/forgotten-writer.ts';
 import { backUpAll, collectIncidents, initDefaults } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
 import { away, home, saying, told } from './with-gdf.ts';
@@ -34,7 +35,7 @@ test('after the loss of a Region, the page and gdf status have one list, which l
       await wait(stage, 20);
       expect(pagesLike(stage, list)).toEqual([]);
       stage.network.heal(home);
-      await wait(stage, 25);
+      await wait(stage, 30);
       const status = await gdf('gdf status');
       expect(status).toMatchObject(saying(0, /gdf move catalog legacy sessions --region us-east-1 --dry-run/));
       expect(pagesLike(stage, list).map(commandsIn)).toEqual([commandsIn(status.text)]);
@@ -62,7 +63,7 @@ test('a team that stays in the other Region is reminded once, and is not woken',
       expect(await gdf('gdf status')).toMatchObject(saying(0, new RegExp(`cooldown.*${task}`, 's')));
       await stage.advance(13 * hourMs);
     });
-    expect(pagesLike(stage, list)).toEqual([expect.stringContaining('You will not be reminded again')]);
+    expect(pagesLike(stage, list)).toEqual([expect.stringContaining('the last reminder')]);
     expect(incidents).toEqual([]);
     expect(await followStatus(stage, gdf)).toHaveLength(1);
     expect(pagesLike(stage, lastPage)).toHaveLength(1);
@@ -125,3 +126,55 @@ test.each([
     expect(incidents.map(({ resolvedAt }) => Number.isFinite(resolvedAt) && resolvedAt > lastMoveAt)).toEqual([true]);
   }),
 );
+
+test('that incident ends with the clean-up if the clients were moved to their home Region', () =>
+  told({ ...settings, shape: 'spares' }, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await gdf(`gdf move --region ${away} --keep-writing`);
+    await wait(stage, 10);
+    stage.network.blackout(away);
+    await wait(stage, 5);
+    await gdf(`gdf restore catalog --region ${home}`);
+    await wait(stage, 10);
+    const incidents = await collectIncidents(stage, async () => {
+      stage.network.heal(away);
+      await wait(stage, 20);
+      await followStatus(stage, gdf);
+    });
+    expect(pagesLike(stage, /in us-west-2: clients use/).join()).not.toContain('gdf move');
+    expect(incidents.map(({ resolvedAt }) => Number.isFinite(resolvedAt))).toEqual([true]);
+    expect(pagesLike(stage, lastPage)).toHaveLength(1);
+  }));
+
+test('a cluster that clients still write to is on no list, although another Region sends it', () =>
+  told({ shape: 'spares', dns: 'none' }, async (stage, gdf) => {
+    const stop = startForgottenWriter(stage);
+    await moveToSpare(stage, gdf);
+    await wait(stage, 40);
+    expect([pagesLike(stage, list), commandsIn((await gdf('gdf status')).text)]).toEqual([[], []]);
+    stop();
+  }));
+
+test('a failback is on no list until the cache at home is up again', () =>
+  told(settings, async (stage, gdf) => {
+    stage.caches.kill(home);
+    await stage.people.promote(away);
+    await wait(stage, 30);
+    expect([pagesLike(stage, list), commandsIn((await gdf('gdf status')).text)]).toEqual([[], []]);
+    stage.caches.restart(home);
+    await wait(stage, 25);
+    expect(pagesLike(stage, list).map(commandsIn)).toEqual([commandsIn((await gdf('gdf status')).text)]);
+  }));
+
+test('after an interrupted move, gdf status offers only to continue it, and its dry run says how to lose nothing', () =>
+  told({ ...settings, shape: 'spares' }, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await gdf(`gdf move --region ${away} --keep-writing`);
+    await wait(stage, 10);
+    await gdf(`gdf restore catalog --region ${home} --keep-clients`);
+    const { text } = await gdf('gdf status');
+    expect(text).toMatch(/is waiting for a cutover\..*gdf move catalog --region us-east-1 --dry-run/s);
+    expect(text).not.toContain('--existing');
+    const preview = await gdf(commandsIn(text)[0] ?? '');
+    expect(preview).toMatchObject(saying(0, /first delete the new clusters:\s+\S*gdf cleanup catalog-use1-b/));
+  }));

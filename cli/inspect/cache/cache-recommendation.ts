@@ -33,6 +33,7 @@ import type { Action, NextStep } from '../status/steps.ts';
 import { toStepAdvice } from '../status/steps.ts';
 import { evaluateActiveCluster, findCacheOutage, findOpenKeyLoss, isCacheWritable } from './cache-clients.ts';
 import { findClusterView, findCurrentCluster, getDefaultRestoreTarget } from './cache-clusters.ts';
+import { listCacheTasks } from './cache-tasks.ts';
 import type { CacheRegion, CacheState } from './read-cache.ts';
 import { buildRetryStep, listStepsWithoutOutage } from './steps-without-outage.ts';
 import { describeWaitingCluster, findWaitingCluster, listCutoverCaveats, offerCutover } from './waiting-cluster.ts';
@@ -70,8 +71,11 @@ const withCutoverStep = (cacheState: CacheState, steps: readonly NextStep[]): re
     severity: findOpenKeyLoss(cacheState) ? 'loss' : 'warning',
     text: describeWaitingCluster(waiting),
     summary: 'A restored cluster is waiting for a cutover.',
-    command: offerCutover(cacheState, waiting),
-    alternatives: listCutoverCaveats(cacheState, waiting),
+    // Only in a rollback is the older data known to be wanted. Otherwise, the offer follows the remaining tasks.
+    ...(listCacheTasks(cacheState).length === 0 && {
+      command: offerCutover(cacheState, waiting),
+      alternatives: listCutoverCaveats(cacheState, waiting),
+    }),
     // `gdf move` leaves its clusters waiting until all of them are ready. A rollback is not part of a move.
     causes: waiting.isRollback ? [] : ['AwaitRun'],
   };

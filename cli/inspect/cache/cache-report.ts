@@ -65,7 +65,7 @@ const listHostNotes = (cacheState: CacheState): readonly Note[] => {
   if (!parameter?.promotedAt || !mayHaveFixedHost(cache) || hasOngoingWrites(cacheState)) return [];
   const isRecentCutover = parameter.epoch.counter > 1 && now.getTime() - Date.parse(parameter.promotedAt) < dayMs;
   const text = `Applications need the host ${getTargetHost(parameter)}, unless they read the parameter.`;
-  const summary = 'Applications with a fixed host need the new one. See the details.';
+  const summary = 'Check that applications with a fixed host have the current one. See the details.';
   return isRecentCutover ? [{ ...toWarningNote(text), summary }] : [];
 };
 

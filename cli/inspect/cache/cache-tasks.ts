@@ -11,6 +11,7 @@ import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { findCacheOutage, findOpenKeyLoss, isCacheWritable } from './cache-clients.ts';
 import { findCurrentCluster, findLastKeyCount, listObservedClusters } from './cache-clusters.ts';
 import { type CacheState, findActiveParameter, findActiveRegionName, listUnreadableRegions } from './read-cache.ts';
+import { findWaitingCluster, listCutoverCaveats, offerCutover } from './waiting-cluster.ts';
 
 /** What remains after the recovery of a cache under `backups`. Every function in this file is pure. */
 
@@ -24,8 +25,13 @@ export const listCacheTasks = (cacheState: CacheState): readonly RemainingTask[]
     parameter: findActiveParameter(regions),
     clusters: listObservedClusters(cacheState),
     lastGoodBackup,
-    isDataSuspect: suspectReason !== undefined || findOpenKeyLoss(cacheState) !== undefined,
-    isSettled: isRead && !run && !findCacheOutage(cacheState) && isCacheWritable(cacheState),
+    isDataAtRisk: suspectReason !== undefined || findOpenKeyLoss(cacheState) !== undefined,
+    isSettled:
+      isRead &&
+      !run &&
+      !findWaitingCluster(cacheState)?.isRollback &&
+      !findCacheOutage(cacheState) &&
+      isCacheWritable(cacheState),
     now: now.getTime(),
   });
   return tasks ?? [];
@@ -40,11 +46,17 @@ export const listTaskCaveats = (cacheState: CacheState, tasks: readonly Remainin
     .filter(
       (cluster) => activeKeys !== undefined && isUnderHalf(activeKeys, findLastKeyCount(cacheState, cluster) ?? 0),
     );
+  const waiting = tasks.length > 0 ? findWaitingCluster(cacheState) : undefined;
+  // `gdf move` was interrupted, and the failback continues with its cluster.
+  const isMoveInterrupted = tasks.some((task) => task.kind === 'failback' && task.to === waiting?.region);
   return [
+    ...(waiting && !isMoveInterrupted
+      ? [offerCutover(cacheState, waiting), ...listCutoverCaveats(cacheState, waiting)]
+      : []),
     ...(fuller.length > 0
       ? ['An inactive cluster had far more keys than the active one. Keep it if you may still need them.']
       : []),
-    ...(tasks.length > 0 ? adviseOnStrandedClients(cacheState) : []),
+    ...(tasks.length > 0 && !isMoveInterrupted ? adviseOnStrandedClients(cacheState) : []),
   ];
 };
 

@@ -15,7 +15,7 @@ import { gdfCommand, toGdfCommand } from '../../../functions/paging/pages/gdf-co
 import { formatLoadOffer, loadCaveats } from '../../../functions/paging/pages/lines.ts';
 import { getAlertName, withoutRegion } from '../../../functions/problems/problem.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
-import { formatDateTime } from '../../../functions/shared/time.ts';
+import { formatDateTime, minuteMs } from '../../../functions/shared/time.ts';
 import { formatNumber, pluralise } from '../../../report/format.ts';
 import { isStackMissing } from '../../aws/deployed.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
@@ -36,6 +36,7 @@ import { listCacheTasks } from './cache-tasks.ts';
 import { hasOngoingWrites, listOldClusterSteps } from './old-clusters.ts';
 import type { CacheState } from './read-cache.ts';
 import {
+  findActiveParameter,
   findActiveRegionName,
   isCacheUnmonitored,
   isParameterEdited,
@@ -139,7 +140,18 @@ const listRollbackAdvice = (cacheState: StateWithBackup): readonly Advice[] => {
 /** Any outage of a Region causes these two problems, and each has a note. */
 const monitoringProblems: readonly string[] = ['StandbyAway', 'caches-unwatched'];
 
-const buildProblemStep = (problem: string, { regions }: CacheState): NextStep => {
+/** The other Region copies a new parameter in its next pass. Two scheduled passes can be two minutes apart. */
+const maxCopyDelayMs = 3 * minuteMs;
+
+const buildProblemStep = (problem: string, { regions, now }: CacheState): NextStep => {
+  const movedAt = Date.parse(findActiveParameter(regions)?.promotedAt ?? '');
+  if (withoutRegion(problem) === 'NotFollowing' && now.getTime() - movedAt < maxCopyDelayMs)
+    return {
+      code: 'AwaitEndpoint',
+      action: 'wait',
+      severity: 'warning',
+      text: 'Wait for the other Region to publish the new endpoint.',
+    };
   const lostRegion = regions.find(
     (each) => isRegionUnreachable(each) && problem === getAlertName({ reason: 'StandbyAway', of: each.region }),
   );
@@ -197,6 +209,15 @@ const adviseOnBackups = (cacheState: CacheState): NextStep | undefined => {
   const readiness = evaluateCacheReadiness(cacheState);
   const occupied = readiness.find(({ findings }) => findings.some(({ subject }) => subject === 'cluster'));
   if (occupied) {
+    const isFreeing = listObservedClusters(cacheState).some(
+      ({ region, view }) => region === occupied.region && valueOrUndefined(view)?.status === 'deleting',
+    );
+    if (isFreeing)
+      return {
+        action: 'wait',
+        severity: 'warning',
+        text: `A restore in ${occupied.region} must wait for the deletion of a cluster.`,
+      };
     const step = buildReadyStep(name, 'blocker', `Another cluster in ${occupied.region} blocks a restore there.`);
     return isListedForCleanup(cacheState, occupied.region) ? { ...step, action: 'clean up', command: undefined } : step;
   }

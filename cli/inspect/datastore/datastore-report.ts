@@ -2,7 +2,7 @@ import type { Outage } from '../../../functions/contract/journal.ts';
 import type { RemainingTasks } from '../../../functions/contract/recovery.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { describeGameDayPause } from '../../../functions/paging/lead/game-day.ts';
-import { listRemaining } from '../../../functions/recovery/remaining.ts';
+import { listRemaining, standbyFaults } from '../../../functions/recovery/remaining.ts';
 import { withTimeoutCause } from '../../../functions/shared/cache-timeout.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { isSameEpoch } from '../../../functions/shared/epoch.ts';
@@ -51,7 +51,7 @@ export const buildDatastoreReport = (status: Status, options: PrintOptions): Sta
 const listDatastoreTasks = (status: Status): RemainingTasks => {
   const { regions, availability, gameDay, readAt: now } = status;
   const journals = new Map(regions.map(({ region, incident }) => [region, valueOrUndefined(incident)]));
-  const failing = regions.filter((each) => hasDetected(each, 'StandbyDown') || hasDetected(each, 'ReplicationStopped'));
+  const failing = regions.filter((each) => standbyFaults.some((fault) => hasDetected(each, fault)));
   return listRemaining({
     ...status,
     parameter: getHighestPublished(regions),

@@ -2,6 +2,7 @@ import { listConfiguredCaches } from '../../../functions/contract/protected-cach
 import { getPathWarning, getServiceWarning } from '../../../functions/paging/lead/reachability.ts';
 import { describeRestartBlockers } from '../../../functions/paging/lead/restart-blockers.ts';
 import { canMoveTo } from '../../../functions/paging/lead/split-warning.ts';
+import { buildCleanupCommand } from '../../../functions/paging/pages/cleanup-command.ts';
 import { type Locations, placeServices } from '../../../functions/placement/split-services.ts';
 import { pluralise } from '../../../report/format.ts';
 import { listIdleWarnings } from '../../inspect/services/service-status.ts';
@@ -122,12 +123,22 @@ export const suggestStarting = (request: MoveRequest, rows: readonly MoveRow[]):
           'To keep the application running, and lose the writes after the backups',
           rebuildMoveCommand({ ...request, keepWriting: true }),
         ],
-        [
-          'To lose nothing, as a queue requires, stop your writers and run',
-          rebuildMoveCommand({ ...request, writersStopped: true }),
-        ],
+        ...suggestLosingNothing(request, rows),
       ]
     : [['To start the move', rebuildMoveCommand(request)]];
+
+/** A cluster that an earlier command has created lacks any later writes. */
+const suggestLosingNothing = (request: MoveRequest, rows: readonly MoveRow[]): readonly SuggestedCommand[] => {
+  const command = rebuildMoveCommand({ ...request, writersStopped: true });
+  const prepared = rows.flatMap(({ move, copy }) => (move && copy ? move : []));
+  const [first] = prepared;
+  if (!first) return [['To lose nothing, as a queue requires, stop your writers and run', command]];
+  const clusters = prepared.map(({ to }) => to);
+  return [
+    ['To lose nothing, if your writers have been stopped since the backups', command],
+    ['If they have not, first delete the new clusters', buildCleanupCommand(first.session.config, clusters)],
+  ];
+};
 
 /** Describes the change that the user must confirm. */
 export const describeMove = ({ region, writersStopped }: MoveRequest, rows: readonly MoveRow[]): string => {

@@ -15,6 +15,7 @@ import { formatKeyBound } from '../advice/expiry.ts';
 import { formatSecondPageNotice } from '../advice/messages.ts';
 import type { CacheStep } from '../advice/next-step.ts';
 import { getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
+import { getMissedCutoverRecovery } from '../recoveries.ts';
 import { formatKeyCount, hasFarFewerKeys } from '../restore/compare-clusters.ts';
 import type { CompletedCacheMove } from '../watch/cache-pages.ts';
 
@@ -101,7 +102,10 @@ export const buildRegionResolvedPage = (pair: RegionPair, incident: GroupedIncid
 /** The page for a Region that has recovered and found that the clients of several caches were moved in the meantime. */
 export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly CompletedCacheMove[]): Page => {
   const { localRegion, remoteRegion } = pair;
-  const failbackCaches = moves.filter(({ cache }) => cache.restore[localRegion]).map(({ name }) => name);
+  const isHome = moves.every((move) => getMissedCutoverRecovery(move) === 'cutover');
+  const failbackCaches = moves
+    .filter(({ cache }) => cache.home === localRegion && cache.restore[localRegion])
+    .map(({ name }) => name);
   const dryRun = gdfMoveCommand(failbackCaches, { region: localRegion, dryRun: true });
   return {
     kind: 'ledTo',
@@ -115,7 +119,7 @@ export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly Compl
     move: { stage: 'done', from: localRegion, to: remoteRegion },
     action: withStatement(
       'RestartClients',
-      `Check that your applications in ${localRegion} can write. Restart them only if they can reach ${remoteRegion}. Then decide whether to move the caches back.`,
+      `Check that your applications in ${localRegion} can write. Restart them only if they can reach ${remoteRegion}.${isHome ? ' Then decide whether to move the caches back.' : ''}`,
     ),
     facts: [
       ...moves.map(formatKeyCounts),
@@ -124,7 +128,7 @@ export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly Compl
       advice`Keys are not copied from the old clusters in ${localRegion}. To see whether they are still in use, run: ${gdf('cleanup --dry-run')}`,
     ],
     opensIncident: true,
-    resolvedBy: 'cutover',
+    resolvedBy: isHome ? 'cutover' : 'cleanup',
     occasion: buildScopedKey(pair, moves[0]?.missedAt),
   };
 };

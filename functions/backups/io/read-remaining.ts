@@ -4,16 +4,18 @@ import type { RemainingTasks } from '../../contract/recovery.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { isOngoing } from '../../paging/outage-log.ts';
 import type { Ports } from '../../ports.ts';
+import { listFailoverBlockers } from '../../problems/active-alerts.ts';
 import { trackRecoveries } from '../../recovery/io/track.ts';
 import { listRemaining } from '../../recovery/remaining.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { getBackedUpEntry } from '../cache-entry.ts';
 import { getBackedUpCache, listRegionCaches } from '../catalog.ts';
+import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { findLatestGoodBackup, findSuspectReason, markAbandonedClusterBackups } from '../choose-backup.ts';
 import { readBackups } from './read-backups.ts';
 import { readLastPublished } from './records.ts';
 
-type RemainingPorts = Pick<BackupPorts, 'clock' | 'clusters' | 'journal' | 'objects'>;
+type RemainingPorts = Pick<BackupPorts, 'clock' | 'clusters' | 'functions' | 'journal' | 'objects'>;
 type RegionSettings = Pick<Settings, 'config' | 'region'>;
 
 /** Reads what remains after a cache's recovery. Rejects if the journal does. */
@@ -21,7 +23,7 @@ export const readRemaining = async (
   ports: RemainingPorts,
   settings: RegionSettings,
   name: string,
-): Promise<RemainingTasks> => listWithBackups(ports, settings, await readFacts(ports, settings, name));
+): Promise<RemainingTasks> => listWithEvidence(ports, settings, await readFacts(ports, settings, name));
 
 /**
  * Tracks the caches whose recovery Region this is. That role does not change with a cutover, so only one Region sends
@@ -43,7 +45,7 @@ export const trackCacheRecoveries = (
     const checks = allFacts.map(async (facts) => {
       // S3 bills each request, and a backup alone does not begin a list.
       const isNeeded = !isMoving && (tracked.includes(facts.name) || listRemaining(facts) !== undefined);
-      return [facts.name, { tasks: isNeeded ? await listWithBackups(ports, settings, facts) : undefined }] as const;
+      return [facts.name, { tasks: isNeeded ? await listWithEvidence(ports, settings, facts) : undefined }] as const;
     });
     return new Map(await Promise.all(checks));
   });
@@ -63,18 +65,34 @@ const readFacts = async ({ clock, clusters, journal }: RemainingPorts, { config 
   ]);
   const isSettled = parameter !== undefined && !(outage && isOngoing(outage));
   const now = clock.now().getTime();
-  return { name, cache, parameter, isSettled, now, clusters: views, lastGoodBackup: undefined, isDataSuspect: false };
+  return { name, cache, parameter, isSettled, now, clusters: views, lastGoodBackup: undefined, isDataAtRisk: false };
 };
 
-const listWithBackups = async (
+const listWithEvidence = async (
   ports: RemainingPorts,
   settings: RegionSettings,
   facts: Facts,
 ): Promise<RemainingTasks> => {
-  const backups = valueOrUndefined(await attempt(() => readBackups(ports, settings, facts.name))) ?? [];
+  const [backups = [], isWritten] = await Promise.all([
+    attempt(() => readBackups(ports, settings, facts.name)).then(valueOrUndefined),
+    listRemaining(facts)?.length ? hasOldClusterInUse(ports, settings, facts) : false,
+  ]);
   return listRemaining({
     ...facts,
     lastGoodBackup: findLatestGoodBackup(markAbandonedClusterBackups(backups, facts.parameter))?.manifest,
-    isDataSuspect: findSuspectReason(backups, facts.parameter) !== undefined,
+    isDataAtRisk: isWritten || findSuspectReason(backups, facts.parameter) !== undefined,
   });
+};
+
+/** A large stack may not query the other Region. The task's dry run then finds the writes. */
+const hasOldClusterInUse = async (
+  { functions, journal }: RemainingPorts,
+  { region }: RegionSettings,
+  { name, cache }: Facts,
+): Promise<boolean> => {
+  const [state, remoteProblems] = await Promise.all([
+    journal.readReconcile(name),
+    functions.listFailoverBlockers(getRecoveryRegion(cache, region), name).catch(() => []),
+  ]);
+  return [...listFailoverBlockers(state), ...remoteProblems].some(({ reason }) => reason === 'OldClusterInUse');
 };

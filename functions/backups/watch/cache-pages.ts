@@ -17,6 +17,7 @@ import { getConfiguredClusterId, type LocalCache } from '../catalog.ts';
 import { describeSettingsToAdd, getRecoveryRegion } from '../checks/recovery-region.ts';
 import type { SuspectParameter } from '../parameter/trust.ts';
 import { describeSuspectParameter } from '../parameter/trust.ts';
+import { getMissedCutoverRecovery } from '../recoveries.ts';
 import { type CountedCluster, formatKeyCount, hasFarFewerKeys } from '../restore/compare-clusters.ts';
 import type { CachedParameters } from './observation.ts';
 
@@ -60,7 +61,7 @@ export const buildCacheMovedPage = ({
   move: { stage: 'done', from: localRegion, to: published, host },
   ...compareClusters({ name, cache, localRegion, previousCluster, used, isEmptied }),
   details:
-    cache.restore[localRegion] && !entersIsolatedNetwork(cache, { to: localRegion })
+    localRegion === cache.home && cache.restore[localRegion]
       ? [
           advice`To see how to move clients back with the data from ${used.id}, run: ${gdfMoveCommand([name], { region: localRegion, dryRun: true })}`,
         ]
@@ -70,7 +71,7 @@ export const buildCacheMovedPage = ({
     !hasDeclaredPath(cache, { from: localRegion, to: published }) && {
       opensIncident: true,
       occasion: missedAt,
-      resolvedBy: 'cutover',
+      resolvedBy: getMissedCutoverRecovery({ name, cache, localRegion }),
     }),
   resolvesKeys: [...new Set<AlertKey>(['ALARM', ...open])],
 });

@@ -5,12 +5,13 @@ import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts'
 import { listOutOfSyncRegions } from '../out-of-sync.ts';
 import type { Causes, PlannedPass, ReconcilePorts } from '../pass.ts';
 import { findPrimaryToQuery, withPrimaryReport } from '../primary-report.ts';
+import { listFailbackTargets } from '../remaining.ts';
 
 type FunctionPorts = Pick<ReconcilePorts, 'functions'>;
 
 /**
  * Queries other Regions for the cause of the problems that this primary detects. Makes no calls while everything is
- * healthy. Never rejects, because a page without the cause is better than no page.
+ * healthy and no failback is due. Never rejects, because a page without the cause is better than no page.
  */
 export const fetchCauses = async (ports: FunctionPorts, pass: PlannedPass): Promise<Causes> => {
   const [gameDayPause, blockers] = await Promise.all([fetchGameDayPause(ports, pass), fetchBlockers(ports, pass)]);
@@ -45,16 +46,15 @@ const fetchGameDayPause = async (
   return responses.map(valueOrUndefined).find((pause) => pause !== undefined);
 };
 
-const fetchBlockers = async (
-  { functions }: FunctionPorts,
-  { observation, assessment }: PlannedPass,
-): Promise<Causes['blockers']> => {
+const fetchBlockers = async ({ functions }: FunctionPorts, pass: PlannedPass): Promise<Causes['blockers']> => {
+  const { observation, assessment } = pass;
   const fetchFromRegion = async (region: Region): Promise<[Region, readonly FailoverBlocker[]][]> => {
     const response = await attemptOrUnknown(() => functions.listFailoverBlockers(region, observation.name));
     return response.outcome === 'answered' ? [[region, response.value]] : [];
   };
   const regions = new Set([
     ...listOutOfSyncRegions(observation).keys(),
+    ...listFailbackTargets(pass),
     ...(isFailedPrimary(assessment) ? listRespondingStandbys(observation) : []),
   ]);
   return new Map((await Promise.all([...regions].map(fetchFromRegion))).flat());

@@ -17,7 +17,7 @@ export const getDatastoreAlarmAdvice = (name: string) => ({
 
 /** The description of one cache's `backup-age` alarm. */
 export const getBackupAgeAlarmAdvice = (name: string, every: string): Advice =>
-  `Clients of ${name} are not affected, but a restore would lose more than planned. Find out why its backups are failing or suspect. The last good backup in this Region is older than 2 x ${every} or missing, or its age is not being measured.`;
+  `Clients of ${name} are not affected. ALARM: the last good backup here is missing or older than 2 x ${every}. Find out why. INSUFFICIENT_DATA: its age is not measured. After an outage in this Region, this clears within an hour.`;
 
 /**
  * The descriptions of the alarms on the orchestrator itself. None of these alarms indicates whether clients can write.

@@ -81,7 +81,7 @@ export const observationGrants = (context: RegionContext) => {
       // The function compares the other Regions' deployments with this value.
       { [variables.deployment]: getDeploymentFingerprint(context.config) },
     ),
-    /** Ask `Reconcile` in the other Regions which incidents are open there. */
+    /** Ask `Reconcile` in the other Regions which incidents and problems are open there. */
     queryIncidents: grant({
       sid: 'QueryIncidents',
       actions: ['lambda:InvokeFunction'],

@@ -6,7 +6,16 @@ import { east, instant, now, west } from '../../support/sessions.ts';
 import { intent, observation, seen } from '../../support/standing.ts';
 
 /** A pass in us-west-2, which has taken over at some time. */
-const passWith = (primary: string, { kind = 'promote', action = 'settled', isLocked = false, outage = {} } = {}) => {
+const passWith = (
+  primary: string,
+  {
+    kind = 'promote',
+    action = 'settled',
+    isLocked = false,
+    outage = {},
+    blockers = new Map<string, object[]>([[east, []]]),
+  } = {},
+) => {
   const parameter = { ...recordOf(primary, 2), promotedAt: instant(now) };
   const incident = Object({ datastore: 'sessions', intent: { ...intent(2), kind }, outage });
   const look = observation({
@@ -18,13 +27,19 @@ const passWith = (primary: string, { kind = 'promote', action = 'settled', isLoc
   });
   const { evidence, health } = assessObservation(look, undefined);
   const assessment = { evidence, health: { ...health, availability: { state: 'served' } } };
-  return Object({ observation: look, assessment, action: { kind: action }, isLocked });
+  return Object({ observation: look, assessment, action: { kind: action }, isLocked, causes: { blockers } });
 };
 const failback = [{ kind: 'failback', name: 'sessions', to: east }] as const;
 
 test.each([
   ['lists the failback', passWith(west), { tasks: failback, isElsewhere: false }],
   ['waits for the old Region to rejoin', passWith(west, { outage: { replaced: east } }), { isElsewhere: false }],
+  [
+    'waits while the cache at home is down',
+    passWith(west, { blockers: new Map([[east, [{ reason: 'StandbyDown' }]]]) }),
+    { isElsewhere: false },
+  ],
+  ['waits for an answer from home', passWith(west, { blockers: new Map() }), { isElsewhere: false }],
   ['waits for a run', passWith(west, { isLocked: true }), { isElsewhere: false }],
   ['waits for a repair', passWith(west, { action: 'hold' }), { isElsewhere: false }],
   ['stops tracking after a switchover', passWith(west, { kind: 'switchover' }), { tasks: [], isElsewhere: true }],

@@ -28,13 +28,13 @@ const play = (changes: Record<number, object>): string[] => {
 };
 
 test.each([
-  ['a team that stays gets one list and one reminder', { 0: { a: away } }, ['10 list a', '720 reminder a']],
+  ['a team that stays gets one list and one reminder', { 0: { a: away } }, ['15 list a', '720 reminder a']],
   ['a page that had the list replaces it', { 0: { a: paged }, 20: { a: done } }, ['20 complete a']],
   ['a list that was never paged ends in silence', { 0: { a: away }, 5: { a: done } }, []],
   [
     'caches share their pages, and the last one waits for all of them',
     { 0: { b: paged }, 4: { a: away }, 20: { b: done }, 800: { a: done } },
-    ['10 list a,b', '720 reminder a', '800 complete a,b'],
+    ['15 list a,b', '720 reminder a', '800 complete a,b'],
   ],
   [
     'no page is sent while a list is unknown',
@@ -93,7 +93,7 @@ test('caches share one line for each kind of task and Region, and the backups co
 });
 
 test.each([
-  [['sessions'], /sessions is in its home Region\.\n(?!.*backup)/s],
+  [['sessions'], /sessions is in its home Region\.\n(?!.*backup).*still be restarting/s],
   [['a', 'b', 'sessions'], /a, b, sessions are in their home Region.*\na, b each have a current backup/s],
 ])('the last page for %j mentions backups only of backed-up caches, and opens no incident', (names, words) => {
   const sender = { config: { backups: { a: catalog, b: catalog } }, region: west };
@@ -101,4 +101,15 @@ test.each([
     body: expect.stringMatching(words),
     pager: { toResolve: [] },
   });
+});
+
+test.each([
+  [{ kind: 'cleanup', name: 'a', clusters: [atHome], blocksRestore: true }, true],
+  [{ kind: 'cleanup', name: 'a', clusters: [atHome] }, false],
+  [{ kind: 'freeId', name: 'a', clusters: [atHome] }, true],
+  [{ kind: 'configure', name: 'a' }, true],
+  [{ kind: 'failback', name: 'a', to: east }, false],
+] as const)('the reminder of %j announces an incident: %s', (task, announces) => {
+  const page = buildRecoveryPage({ config: {}, region: west }, { kind: 'reminder', names: ['a'], tasks: [task] });
+  expect(messageOf(page).body.includes('RestoreWouldFail incident')).toBe(announces);
 });

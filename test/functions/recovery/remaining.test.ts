@@ -88,7 +88,7 @@ const cacheAtHome: CacheFacts = {
   parameter: { ...parameterIn(east), epoch: { counter: 1, region: east } },
   clusters: clustersOf(original),
   ...backedUp(hourMs),
-  isDataSuspect: false,
+  isDataAtRisk: false,
   isSettled: true,
   now,
 };
@@ -98,7 +98,10 @@ const away = (...views: (ClusterView | undefined)[]) => ({
 });
 const onSpare = { parameter: parameterIn(east, `master.${spare.id}.sbx001.use1.cache.amazonaws.com`) };
 const task = (kind: string, more = {}) => ({ kind, name: 'catalog', ...more });
-const [goHome, cleanUp] = [task('failback', { to: east }), (...clusters: object[]) => task('cleanup', { clusters })];
+const [goHome, cleanUp] = [
+  task('failback', { to: east }),
+  (cluster: object, blocksRestore?: true) => task('cleanup', { clusters: [cluster], blocksRestore }),
+];
 
 test.each<[string, object, unknown]>([
   ['that never moved', {}, []],
@@ -106,17 +109,17 @@ test.each<[string, object, unknown]>([
   ['whose backup is later', backedUp(dayMs + hourMs + 1), [task('backup')]],
   ["that is a datastore's copy", { parameter: undefined, ...backedUp(2 * dayMs) }, [task('backup')]],
   ['whose backups are unknown', { lastGoodBackup: undefined }, undefined],
-  ['whose data is suspect', { ...backedUp(2 * dayMs), isDataSuspect: true }, undefined],
+  ['whose data is suspect', { ...backedUp(2 * dayMs), isDataAtRisk: true }, undefined],
   [
     'with a restore that clients never used',
     { clusters: clustersOf(original, undefined, restored) },
-    [cleanUp(abroad)],
+    [cleanUp(abroad, true)],
   ],
   ["beside someone else's cluster", { clusters: clustersOf(original, original, original) }, []],
   ['with a cluster that is being created', { clusters: clustersOf(original, { status: 'creating' }) }, undefined],
   ['until a deletion ends', { clusters: clustersOf(original, { ...restored, status: 'deleting' }) }, undefined],
   ['with a cluster that cannot be read', { clusters: [{ ...abroad, view: denied }] }, undefined],
-  ['after a rollback', { ...onSpare, clusters: clustersOf(original, restored) }, [cleanUp(atHome)]],
+  ['after a rollback', { ...onSpare, clusters: clustersOf(original, restored) }, [cleanUp(atHome, true)]],
   ['after the clean-up', { ...onSpare, clusters: clustersOf(undefined, restored) }, []],
   [
     'until it is backed up after its cutover',
@@ -148,7 +151,7 @@ test.each<[string, object, unknown]>([
   [
     'there, after an interrupted move',
     away(original, { ...restored, backup: 'catalog-2' }, restored),
-    [goHome, cleanUp(atHome)],
+    [goHome, cleanUp(atHome, true)],
   ],
 ])('the tasks of a cache %s', (_, facts, tasks) => {
   expect(listRemaining({ ...cacheAtHome, ...facts })).toEqual(tasks);
