@@ -42,7 +42,11 @@ const backup = (dataFrom: number): Overrides => ({
 const about = { datastore: undefined, caches: ['sessions'] } as const;
 const list = page(8, 'remaining', { ...about, tasks: [{ kind: 'failback', name: 'sessions', to: east }] });
 const complete = (at: number) => page(at, 'over', { ...about, runbookSections: ['Finish a recovery'] });
-const clientsMoved = (to?: number) => incident(6, to, { closedBy: 'person', says: { kind: 'ledTo' } });
+const clientsMoved = (to?: number) =>
+  incident(6, to, {
+    closedBy: 'person',
+    says: { kind: 'over', opensIncident: true, runbookSections: ['Lead clients home after a restore'] },
+  });
 
 const move = `gdf move sessions --region ${east}`;
 const dryRun = (loses: string) =>

@@ -23,3 +23,9 @@ export const showsNothingLeft = reading('gdf status has nothing left', ({ result
 export const asksForRestoreSettings = reading('gdf asks for restore settings', ({ result = '' }) =>
   /\bbackups\.[\w-]+\.restore\b/.test(result),
 );
+
+/** A Region has returned, and found that the clients of one cache or of several were moved in the meantime. */
+export const reportsMissedCutover = ofPage(
+  'a cutover that a Region has missed',
+  ({ opensIncident, runbookSections }) => opensIncident && runbookSections[0] === 'Lead clients home after a restore',
+);

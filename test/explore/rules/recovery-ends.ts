@@ -1,7 +1,7 @@
 import { type Epilogue, isDryRun, listDoable, MAX_STEPS, verbOf } from '../epilogue.ts';
 import { incidentsOf } from '../pager.ts';
-import { isMoveOfClients, isRecoveryComplete } from '../readings/pages.ts';
-import { advisedIn, showsNothingLeft, withTasksIn } from '../readings/remaining.ts';
+import { isRecoveryComplete } from '../readings/pages.ts';
+import { advisedIn, reportsMissedCutover, showsNothingLeft, withTasksIn } from '../readings/remaining.ts';
 import { plannedLossIn, warnsOfOldWrites } from '../readings/words.ts';
 import {
   type Command,
@@ -66,7 +66,7 @@ const emptyListIsTrue: Check = ({ story, commands, hasGivenUp }) => {
   const text = `at ${formatStoryTime(story, last.at)} it says: ${formatExcerpt(last, 4)}`;
   const isHome = story.looks.at(-1)?.writer === story.home;
   const isOpen = incidentsOf(story).some(
-    (each) => isMoveOfClients(each) && each.resolvedAt === Infinity && !isForgotten(story, each),
+    (each) => reportsMissedCutover(each) && each.resolvedAt === Infinity && !isForgotten(story, each),
   );
   return [...listDoable(story, story.endedAt), ...(isOpen && isHome ? ['CLIENTS MOVED is open'] : [])].map((what) => ({
     kind: `the list is empty, and ${what}`,
