@@ -8,6 +8,7 @@ import { buildProblemsResolvedPage } from '../../functions/paging/pages/problems
 import { buildUnavailablePage } from '../../functions/paging/pages/unavailable.ts';
 import { differences, findings } from '../../functions/problems/catalogue.ts';
 import { toProblemName } from '../../functions/problems/problem.ts';
+import { rejectsCredentials } from '../../functions/shared/redis-errors.ts';
 import { buildOutcomePage, cache, restore } from '../functions/paging/a-page-of-each-kind.ts';
 import { assessmentOf, nothingBeside } from '../support/evidence.ts';
 import { answered } from '../support/readings.ts';
@@ -55,6 +56,10 @@ export const rarePages: readonly Page[] = [
   held({ lastPromotedAt: ago(60) }),
   held({ preferred: outside }),
   held(asPrimary),
+  buildUnavailablePage({
+    ...{ ...place, ...assessmentOf({}), extraObservations: nothingBeside },
+    availability: { ...availability, detail: `the cache ${rejectsCredentials}` },
+  }),
   buildOutcomePage(
     { outcome: 'held', overrideWith: { datastore: 'sessions', override: ['RolesUnclear'] } },
     {},
