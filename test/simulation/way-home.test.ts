@@ -60,7 +60,7 @@ test('a team that stays in the other Region is reminded once, and is not woken',
       await wait(stage, 10);
       const task = 'gdf move sessions --region us-east-1 --dry-run';
       expect(pagesLike(stage, /rejoined/).map(commandsIn)).toEqual([[task]]);
-      expect(await gdf('gdf status')).toMatchObject(saying(0, new RegExp(`cooldown.*${task}`, 's')));
+      expect(await gdf('gdf status')).toMatchObject(saying(0, new RegExp(`${task}.*cooldown`, 's')));
       await stage.advance(13 * hourMs);
     });
     expect(pagesLike(stage, list)).toEqual([expect.stringContaining('the last reminder')]);

@@ -56,7 +56,7 @@ export const listTaskCaveats = (cacheState: CacheState, tasks: readonly Remainin
     ...(fuller.length > 0
       ? ['An inactive cluster had far more keys than the active one. Keep it if you may still need them.']
       : []),
-    ...(tasks.length > 0 && !isMoveInterrupted ? adviseOnStrandedClients(cacheState) : []),
+    ...(isMoveInterrupted ? [] : adviseOnStrandedClients(cacheState)),
   ];
 };
 
@@ -65,16 +65,16 @@ export const listTaskCaveats = (cacheState: CacheState, tasks: readonly Remainin
  * Region, so its old cluster may have the latest data.
  */
 const adviseOnStrandedClients = (cacheState: CacheState): readonly Advice[] => {
-  const { name, cache, regions } = cacheState;
+  const { name, cache, regions, run } = cacheState;
   const { home } = cache;
   const inUse = findActiveRegionName(regions) ?? home;
-  if (hasDeclaredPath(cache, { from: home, to: inUse })) return [];
+  if (run || findCacheOutage(cacheState) || hasDeclaredPath(cache, { from: home, to: inUse })) return [];
   const homeClusters = listObservedClusters(cacheState).filter(({ region }) => region === home);
   const oldClusters = homeClusters.filter(({ view }) => isUsableStatus(valueOrUndefined(view)?.status));
   return oldClusters.map((cluster) => {
     // If both IDs are taken, either cluster may have the later data, and a run would not choose between them.
     const clusterId = homeClusters.some(isClusterIdFree) ? undefined : getIdIfAmbiguous(cache, cluster);
     const command = gdfCommand('restore', name, { existing: true, region: home, clusterId, dryRun: true });
-    return advice`If your application cannot reach ${inUse}, check what ${oldClusters.length > 1 ? cluster.id : 'the cluster'} in ${home} still contains: ${command}`;
+    return advice`If your application has never written to ${inUse}, check what ${oldClusters.length > 1 ? cluster.id : 'the cluster'} in ${home} still contains: ${command}`;
   });
 };

@@ -15,6 +15,7 @@ import { gdfCommand, toGdfCommand } from '../../../functions/paging/pages/gdf-co
 import { formatLoadOffer, loadCaveats } from '../../../functions/paging/pages/lines.ts';
 import { getAlertName, withoutRegion } from '../../../functions/problems/problem.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { isSameEpoch } from '../../../functions/shared/epoch.ts';
 import { formatDateTime, minuteMs } from '../../../functions/shared/time.ts';
 import { formatNumber, pluralise } from '../../../report/format.ts';
 import { isStackMissing } from '../../aws/deployed.ts';
@@ -56,10 +57,13 @@ const listActiveClusterSteps = (cacheState: CacheState, flags: string): readonly
   const { regions, now, lastGoodBackup } = cacheState;
   const loss = findOpenKeyLoss(cacheState);
   if (loss && lastGoodBackup) return [buildKeyLossStep({ ...cacheState, lastGoodBackup }, loss)];
+  const epoch = findActiveParameter(regions)?.epoch;
+  const areInSync = regions.every(({ published }) => isSameEpoch(valueOrUndefined(published)?.epoch, epoch));
+  // gdf reads the writes to old clusters and the parameters itself.
+  const checkedProblems = ['OldClusterInUse', ...(areInSync ? ['NotFollowing'] : [])];
   const problems = new Set([
     ...(regions.some(isParameterEdited) ? ['ParameterEdited'] : []),
-    // gdf reads the writes to old clusters itself.
-    ...listCacheDifferences(regions).filter((name) => withoutRegion(name) !== 'OldClusterInUse'),
+    ...listCacheDifferences(regions).filter((name) => !checkedProblems.includes(withoutRegion(name))),
     ...(regions.some((item) => isCacheUnmonitored(item, now)) ? ['caches-unwatched'] : []),
   ]);
   if (problems.size > 0) return [...problems].map((problem) => buildProblemStep(problem, cacheState));

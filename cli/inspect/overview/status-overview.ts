@@ -40,7 +40,8 @@ export const formatStatusOverview = (overview: OverviewData, options: PrintOptio
     (entry) => listNotes(entry).filter((note) => isCalm || isUrgent(note)),
     options,
   );
-  const stepLines = [...formatStepLines(entries, options), ...formatTaskLines(entries, options)];
+  const [ownLines, taskLines] = [formatStepLines(entries, options), formatTaskLines(entries, options)];
+  const stepLines = isCalm ? [...taskLines, ...ownLines] : [...ownLines, ...taskLines];
   return [
     formatOverviewHeadline(unreachableRegions),
     ...buildSparseTable(statusTitles, rows),

@@ -42,7 +42,7 @@ export interface StatusReport {
   readonly notes: readonly Note[];
   /** In the order in which to take them. */
   readonly steps: readonly NextStep[];
-  /** What remains after a recovery. These tasks follow the steps, and never change the exit status. */
+  /** What remains after a recovery. These tasks follow the urgent steps, and never change the exit status. */
   readonly tasks: readonly RemainingTask[];
   /** What the operator should check before those tasks. */
   readonly taskCaveats?: readonly Advice[];
@@ -71,15 +71,18 @@ export const buildStatusReport = (
   const ownSteps = withoutDeferredSteps(listSteps({ ...findings, move }, context, options.config));
   const steps = ownSteps.toSpliced(ownSteps.findLastIndex(isUrgent) + 1, 0, ...pagerFailures.map(toPagerStep));
   const [tasks = [], taskCaveats = []] = steps.some(defersOwnTasks) ? [[]] : [findings.tasks, findings.taskCaveats];
-  const remaining = [...describeRemainingTasks(options.config, tasks), ...taskCaveats];
-  const actions = steps.flatMap((step) => formatStep(step, options));
+  const taskLines = [...describeRemainingTasks(options.config, tasks), ...taskCaveats];
+  const format = (selected: readonly NextStep[]) => selected.flatMap((step) => formatStep(step, options));
+  const reminders = taskLines.length > 0 ? steps.filter((step) => !isUrgent(step)) : [];
+  const remaining = [...taskLines.map((text) => formatForTerminal(options, text)), ...format(reminders)];
+  const actions = format(steps.filter((step) => !reminders.includes(step)));
   const input = {
     datastore: name,
     clients: { ...clients, services },
     summary,
     move,
     actions,
-    remaining: remaining.length > 0 ? remaining.map((text) => formatForTerminal(options, text)) : undefined,
+    remaining: remaining.length > 0 ? remaining : undefined,
     hasReadAllProblems: true,
   };
   const notes = [

@@ -43,8 +43,8 @@ test.each([
 });
 
 test.each([
-  ['a restore', ['restore', 'cutover', 'writes'], { outcome: 'restored' }, ready],
-  ['a cutover', ['restore', 'cutover', 'writes'], { outcome: 'published' }, {}],
+  ['a restore', ['restore', 'cutover', 'cleanup', 'writes'], { outcome: 'restored' }, ready],
+  ['a cutover', ['restore', 'cutover', 'cleanup', 'writes'], { outcome: 'published' }, {}],
   ['a restore that leaves the clients', ['restore'], { outcome: 'held' }, ready],
   ['a blocked restore', [], { outcome: 'held' }, {}],
   ['a failed restore', [], { outcome: 'failed' }, ready],
