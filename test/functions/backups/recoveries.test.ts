@@ -58,5 +58,10 @@ test.each([
 
 test('the end of an outage is not a cutover', () => {
   const movedAt = '2026-11-23T11:00:00.000Z';
-  expect(getCutoverRecoveries(movedAt, closedAt)).toEqual({ restore: movedAt, cutover: movedAt, writes: closedAt });
+  expect(getCutoverRecoveries(movedAt, closedAt)).toEqual({
+    restore: movedAt,
+    cutover: movedAt,
+    cleanup: movedAt,
+    writes: closedAt,
+  });
 });
