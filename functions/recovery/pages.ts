@@ -24,7 +24,7 @@ export const buildRecoveryPage = ({ config, region }: Sender, { kind, names, tas
       ...page,
       kind: 'remaining',
       headline: kind === 'list' ? 'finish the recovery' : 'finish the recovery (last reminder)',
-      summary: `These tasks remain for ${names.join(', ')}. None of them happens automatically.`,
+      summary: `These tasks remain for ${names.join(', ')}.`,
       tasks,
       facts: [
         ...(tasks.some(blocksRestore)
@@ -32,7 +32,7 @@ export const buildRecoveryPage = ({ config, region }: Sender, { kind, names, tas
           : []),
         advice`For the current list, run: ${gdf('status')}`,
         kind === 'list'
-          ? 'You will get one reminder in about 12 hours, and a page when no task remains.'
+          ? 'You will get one reminder, and a page when no task remains.'
           : 'This is the last reminder of this list.',
       ],
     };

@@ -23,7 +23,7 @@ export interface DueRecoveryPage {
   readonly tasks: readonly RemainingTask[];
 }
 
-/** Long enough for the services to restart after a cutover, and for writes to the old cluster to be found. */
+/** A list with an inactive cluster waits for the services to restart, and for any writes to that cluster to be found. */
 const listDelayMs = 15 * minuteMs;
 const reminderDelayMs = 12 * hourMs;
 /** A later recovery has its own pages, so that a cache that is staying away does not hold them back. */
@@ -92,7 +92,8 @@ const planRecovery = (
   }
   const open = entries.filter((entry) => entry.tasks?.length);
   const kind = ageMs >= reminderDelayMs ? 'reminder' : 'list';
-  const isDue = ageMs >= listDelayMs && open.some(({ paged }) => (kind === 'list' ? !paged : paged !== kind));
+  const isReady = ageMs >= listDelayMs || tasks.every((task) => !('clusters' in task));
+  const isDue = isReady && open.some(({ paged }) => (kind === 'list' ? !paged : paged !== kind));
   if (!isDue) return { entries };
   const page = { kind, names: open.map(({ name }) => name), tasks } as const;
   return { entries: entries.map((entry) => ({ ...entry, paged: kind })), page };

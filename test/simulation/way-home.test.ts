@@ -178,3 +178,12 @@ test('after an interrupted move, gdf status offers only to continue it, and its 
     const preview = await gdf(commandsIn(text)[0] ?? '');
     expect(preview).toMatchObject(saying(0, /first delete the new clusters:\s+\S*gdf cleanup catalog-use1-b/));
   }));
+
+test('after an interrupted move away from home, gdf status offers to continue it before any single cutover', () =>
+  told({ ...settings, shape: 'spares' }, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await gdf(`gdf restore catalog --region ${away} --keep-clients`);
+    expect(await gdf('gdf status')).toMatchObject(
+      saying(0, /cleanup catalog-usw2 --dry-run.*move catalog --region us-west-2 --dry-run.*--existing/s),
+    );
+  }));

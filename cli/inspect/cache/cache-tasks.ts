@@ -3,8 +3,10 @@ import { isUsableStatus } from '../../../functions/backups/catalog.ts';
 import { getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
 import { isUnderHalf } from '../../../functions/backups/restore/compare-clusters.ts';
 import { type Advice, advice } from '../../../functions/contract/advice.ts';
+import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
+import { entersIsolatedNetwork } from '../../../functions/contract/isolation.ts';
 import type { RemainingTask } from '../../../functions/contract/recovery.ts';
-import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { gdfCommand, gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { hasDeclaredPath } from '../../../functions/placement/network-path.ts';
 import { listRemaining } from '../../../functions/recovery/remaining.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
@@ -51,13 +53,27 @@ export const listTaskCaveats = (cacheState: CacheState, tasks: readonly Remainin
   const isMoveInterrupted = tasks.some((task) => task.kind === 'failback' && task.to === waiting?.region);
   return [
     ...(waiting && !isMoveInterrupted
-      ? [offerCutover(cacheState, waiting), ...listCutoverCaveats(cacheState, waiting)]
+      ? [
+          ...offerMove(cacheState, waiting),
+          offerCutover(cacheState, waiting),
+          ...listCutoverCaveats(cacheState, waiting),
+        ]
       : []),
     ...(fuller.length > 0
       ? ['An inactive cluster had far more keys than the active one. Keep it if you may still need them.']
       : []),
     ...(isMoveInterrupted ? [] : adviseOnStrandedClients(cacheState)),
   ];
+};
+
+/** `gdf move` stores nothing, so only the operator knows whether it has created the cluster. */
+const offerMove = ({ name, cache, regions }: CacheState, { region: to }: Cluster): readonly Advice[] => {
+  const from = findActiveRegionName(regions);
+  return from === to || entersIsolatedNetwork(cache, { from, to })
+    ? []
+    : [
+        advice`If a move to ${to} was interrupted, continue it instead: ${gdfMoveCommand([name], { region: to, dryRun: true })}`,
+      ];
 };
 
 /**

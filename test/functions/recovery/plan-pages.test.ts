@@ -8,7 +8,8 @@ import { messageOf, printed } from '../../support/printed.ts';
 import { east, now, west } from '../../support/sessions.ts';
 import { abroad, atHome, catalog } from '../backups/a-backup.ts';
 
-const away = { tasks: [{ kind: 'failback', name: 'a', to: east }] };
+const failback = { kind: 'failback', name: 'a', to: east };
+const away = { tasks: [failback, { kind: 'cleanup', name: 'a', clusters: [atHome] }] };
 const [paged, done, unknown] = [{ ...away, isPaged: true }, { tasks: [] }, { tasks: undefined }];
 const missed = { tasks: [{ kind: 'backup', name: 'a' }] };
 
@@ -29,6 +30,11 @@ const play = (changes: Record<number, object>): string[] => {
 
 test.each([
   ['a team that stays gets one list and one reminder', { 0: { a: away } }, ['15 list a', '720 reminder a']],
+  [
+    'a failback alone is listed at once',
+    { 0: { a: { tasks: [failback] } }, 5: { a: done } },
+    ['0 list a', '5 complete a'],
+  ],
   ['a page that had the list replaces it', { 0: { a: paged }, 20: { a: done } }, ['20 complete a']],
   ['a list that was never paged ends in silence', { 0: { a: away }, 5: { a: done } }, []],
   [
