@@ -161,6 +161,7 @@ test('a failback is on no list until the cache at home is up again', () =>
     await stage.people.promote(away);
     await wait(stage, 30);
     expect([pagesLike(stage, list), commandsIn((await gdf('gdf status')).text)]).toEqual([[], []]);
+    expect(pagesLike(stage, /^ADOPTED/)).toEqual([expect.stringMatching(/us-east-1 can use .* network path/)]);
     stage.caches.restart(home);
     await wait(stage, 25);
     expect(pagesLike(stage, list).map(commandsIn)).toEqual([commandsIn((await gdf('gdf status')).text)]);

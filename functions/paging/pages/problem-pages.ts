@@ -1,7 +1,7 @@
 import { advice, aws, withStatement } from '../../contract/advice.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import type { Intent } from '../../contract/journal.ts';
-import type { Cooldown } from '../../contract/page.ts';
+import type { Cooldown, PageMove } from '../../contract/page.ts';
 import { isPromotionLate } from '../../failover/outcome.ts';
 import type { Availability } from '../../health/availability.ts';
 import {
@@ -157,7 +157,7 @@ export const buildPromotionCompletedPage = (
 
 /** The page for a Region that was promoted outside the orchestrator, after `Reconcile` has published its endpoint. */
 export const buildAdoptedPage = (
-  { availability, ...context }: PageContext,
+  { availability, from, ...context }: PageContext & Pick<PageMove, 'from'>,
   { epoch, ...cooldown }: Cooldown & { readonly epoch: Epoch },
 ): Page => {
   const { promotedAt } = cooldown;
@@ -169,7 +169,7 @@ export const buildAdoptedPage = (
     action:
       getDnsAction(availability.dns) ??
       'If you did not move the primary, find out who did. If the change was intended, end the cooldown.',
-    move: { stage: 'done', to: context.region, cooldown },
+    move: { stage: 'done', from, to: context.region, cooldown },
     facts: [
       unknownLossStatement,
       `Reconcile published ${context.region} at ${formatTime(promotedAt)}. Until then, its parameter pointed clients to the old primary.`,

@@ -120,6 +120,10 @@ export const pageAdoption = async (ports: ReconcilePorts, pass: AppliedPass): Pr
     logSuppressedPage(ports, { datastore, about: 'adopted', reason: 'NotAllServed' });
     return pass.state?.adoptionNotedAt;
   }
-  await ports.pager.page(buildAdoptedPage({ datastore, region, availability }, adoption));
+  // An adoption does not record its origin, which is certain only with two members.
+  const [from, third] = [...pass.observation.groups.keys()].filter((member) => member !== region);
+  await ports.pager.page(
+    buildAdoptedPage({ datastore, region, availability, from: third ? undefined : from }, adoption),
+  );
   return readAt;
 };
