@@ -21,7 +21,7 @@ test('an application moves out and back with one restart in each target Region, 
 
       const earlierRestarts = stage.ecs.restarts(home).length;
       expect(await gdf(back)).toMatchObject(
-        saying(0, /Shift your traffic to us-east-1 now.*gdf cleanup.*All 3 caches are in us-east-1/s),
+        saying(0, /Shift your traffic to us-east-1 now.*old clusters.*gdf status.*All 3 caches are in us-east-1/s),
       );
       expect(stage.ecs.restarts(home)).toHaveLength(earlierRestarts + 1);
     });

@@ -156,14 +156,14 @@ test('a cache is not ready while its last good backup is of another cluster', ()
     expect((await gdf('gdf ready')).text).not.toMatch(/NoBackup/);
   }));
 
-test('with two old clusters at home, status offers the failback and names both', () =>
+test('with two old clusters at home, status says what the failback needs and names both', () =>
   told(fixedHost(), async (stage, gdf) => {
     await moveToSpare(stage, gdf);
     await wait(stage, 4);
     await gdf(`gdf move --region ${away} --keep-writing`);
     await wait(stage, 4);
     expect((await gdf('gdf status')).text).toMatch(
-      /gdf move .*--cluster-id catalog-use1 .*--cluster-id catalog-use1-b /s,
+      /A failback needs a free cluster ID.*--cluster-id catalog-use1 .*--cluster-id catalog-use1-b /s,
     );
     expect((await gdf('gdf ready')).text).toMatch(/catalog-use1 and catalog-use1-b exist .* until one is removed/);
   }));

@@ -89,7 +89,8 @@ test.each([{}, { ecsServices: true } as const])(
       stage.network.heal(home);
       await stage.advance(10 * minuteMs);
       await expectTrueRows(stage, gdf);
-      expect((await gdf('gdf status')).text).toContain(`gdf move ${caches.join(' ')} --region ${home} --dry-run`);
+      const names = [...caches, ...Object.keys(stage.config.datastores)].toSorted();
+      expect((await gdf('gdf status')).text).toContain(`gdf move ${names.join(' ')} --region ${home} --dry-run`);
       expect((await gdf('gdf ready')).text).toMatch(
         /^(?!.*(aws |--dry-run)).*To delete those clusters[^\n]*:\n {2}\S*gdf cleanup\n/s,
       );

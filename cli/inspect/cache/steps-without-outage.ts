@@ -253,6 +253,7 @@ const adviseOnTests = (cacheState: CacheState): NextStep | undefined => {
   const unused = listObservedClusters(cacheState).find(
     (cluster) => regions.includes(cluster.region) && valueOrUndefined(cluster.view) && !isSameCluster(inUse, cluster),
   );
+  if (valueOrUndefined(unused?.view)?.status === 'deleting') return undefined;
   if (unused)
     return buildReadyStep(name, 'reminder', `Another cluster in ${unused.region} blocks restore tests there.`);
   if (!readiness.some(({ findings }) => findings.some(({ reason }) => reason === 'RestoreUntested'))) return undefined;

@@ -94,7 +94,7 @@ export const describeCompletedMove = (groupMove: GroupMove, finalState: FinalSta
     };
   }
   const cleanup: readonly SuggestedCommand[] = rows.some(({ move, hasOldCluster }) => move ?? hasOldCluster)
-    ? [['To delete the old clusters, for which you are still charged', gdf('cleanup')]]
+    ? [['You are still charged for the old clusters. For the command that deletes them', gdf('status')]]
     : [];
   const needsHost = rows.some(({ notes = [] }) =>
     notes.flatMap(getStatements).some(({ code }) => code === 'ChangeHost'),
