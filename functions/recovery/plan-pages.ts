@@ -85,7 +85,7 @@ const planRecovery = (
   ageMs: number,
 ): { readonly entries: readonly TrackedRecovery[]; readonly page?: DueRecoveryPage | undefined } => {
   if (entries.some(({ tasks }) => !tasks)) return { entries };
-  const tasks = entries.flatMap((entry) => entry.tasks ?? []);
+  const tasks = entries.flatMap((entry) => entry.tasks).filter((task) => task !== undefined);
   if (tasks.length === 0) {
     const page = { kind: 'complete', names: entries.map(({ name }) => name), tasks } as const;
     return { entries: [], page: entries.some(({ paged }) => paged) ? page : undefined };

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { TrackedRecovery } from '../../../functions/contract/recovery.ts';
 import { describeRemainingTasks } from '../../../functions/paging/lead/remaining-tasks.ts';
+import { buildCleanupCommand } from '../../../functions/paging/pages/cleanup-command.ts';
 import { buildRecoveryPage } from '../../../functions/recovery/pages.ts';
 import { planRecoveryPages, type RecoveryCheck } from '../../../functions/recovery/plan-pages.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
@@ -118,4 +119,10 @@ test.each([
 ] as const)('the reminder of %j announces an incident: %s', (task, announces) => {
   const page = buildRecoveryPage({ config: {}, region: west }, { kind: 'reminder', names: ['a'], tasks: [task] });
   expect(messageOf(page).body.includes('RestoreWouldFail incident')).toBe(announces);
+});
+
+test("a cluster whose ID is also a cache's name is given with its Region", () => {
+  const config = { backups: { catalog } };
+  const clusters = [{ region: east, id: 'catalog' }, abroad];
+  expect(printed(buildCleanupCommand(config, clusters))).toBe('gdf cleanup catalog@us-east-1 catalog-usw2');
 });

@@ -1,10 +1,11 @@
 import { expect, test } from '@jest/globals';
 import type { ClusterView } from '../../../functions/backup-ports.ts';
+import { findSuspectReason } from '../../../functions/backups/choose-backup.ts';
 import { type CacheFacts, type DatastoreFacts, listRemaining } from '../../../functions/recovery/remaining.ts';
 import { dayMs, hourMs, minuteMs } from '../../../functions/shared/time.ts';
 import { east, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
-import { abroad, aDoubt, answered, atHome, catalog, denied, spare, withSpare } from '../backups/a-backup.ts';
+import { abroad, aDoubt, answered, atHome, catalog, denied, manifest, spare, withSpare } from '../backups/a-backup.ts';
 
 const movedAt = instant(now - 2 * hourMs);
 const parameterIn = (region: string, primary = 'host') => ({
@@ -155,4 +156,20 @@ test.each<[string, object, unknown]>([
   ],
 ])('the tasks of a cache %s', (_, facts, tasks) => {
   expect(listRemaining({ ...cacheAtHome, ...facts })).toEqual(tasks);
+});
+
+const suspect = (region: string, at: number) => ({
+  ...{ name: 'a', bucket: 'b', keys: [], missing: [], at },
+  manifest: { ...manifest, region, doubt: 'it is empty' },
+});
+const good = { ...suspect(east, now), manifest };
+
+test.each([
+  ['is of the active cluster', [suspect(east, now)], parameterIn(east), 'it is empty'],
+  ["is of a datastore's copy", [suspect(east, now)], undefined, 'it is empty'],
+  ['precedes the cutover', [suspect(east, Date.parse(movedAt))], parameterIn(east), undefined],
+  ['is of the other Region', [suspect(west, now)], parameterIn(east), undefined],
+  ['precedes a good one', [suspect(east, now - 1), good], parameterIn(east), undefined],
+])('the decision that a suspect backup needs if it %s', (_, backups, parameter, reason) => {
+  expect(findSuspectReason(backups, parameter)).toBe(reason);
 });
