@@ -23,7 +23,9 @@ const verdictsOf = ({ result }: GdfOutput): Record<string, string> =>
   Object.fromEntries(JSON.parse(result).map((row: Record<string, string>) => [row.id, row.reason ?? row.outcome]));
 
 const moveTo = async (gdf: Gdf['run'], region: string): Promise<void> =>
-  expect(await gdf(`gdf move --region ${region} --keep-writing`)).toMatchObject(saying(0, /gdf cleanup/));
+  expect(await gdf(`gdf move --region ${region} --keep-writing`)).toMatchObject(
+    saying(0, /charged for the old clusters/),
+  );
 
 /** Leaves `catalog-use1` unused and idle. */
 const leaveHome = async (stage: Stage, gdf: Gdf['run']): Promise<void> => {

@@ -91,6 +91,6 @@ const adviseOnStrandedClients = (cacheState: CacheState): readonly Advice[] => {
     // If both IDs are taken, either cluster may have the later data, and a run would not choose between them.
     const clusterId = homeClusters.some(isClusterIdFree) ? undefined : getIdIfAmbiguous(cache, cluster);
     const command = gdfCommand('restore', name, { existing: true, region: home, clusterId, dryRun: true });
-    return advice`If your application has never written to ${inUse}, check what ${oldClusters.length > 1 ? cluster.id : 'the cluster'} in ${home} still contains: ${command}`;
+    return advice`If your application has never written to ${inUse}, check ${oldClusters.length > 1 ? cluster.id : 'the old cluster'}: ${command}`;
   });
 };

@@ -62,15 +62,18 @@ const formatTaskLines = (entries: readonly StatusEntry[], options: PrintOptions)
   ...formatNotes(entries, ({ taskCaveats = [] }) => taskCaveats.map(toWarningNote), options),
 ];
 
-/** Keeps each row's first step, and any critical ones. Reminders wait until no row has an urgent step. */
+/** Keeps each row's first step, and any critical ones. Reminders wait until no row has an urgent step or a task. */
 const withChosenSteps = (entries: readonly StatusEntry[]): readonly StatusEntry[] => {
   const allSteps = entries.flatMap(({ steps }) => steps);
   const isCalm = !allSteps.some(isUrgent);
+  const hasTasks = entries.some(({ tasks }) => tasks.length > 0);
+  // The cooldown is shown beside the tasks, because it holds back the next automatic failover.
+  const isDue = (step: NextStep): boolean => isUrgent(step) || (isCalm && (!hasTasks || step.code === 'EndCooldown'));
   return entries.map((entry) => ({
     ...entry,
     ...(allSteps.some(defersAllTasks) && { tasks: [], taskCaveats: [] }),
     steps: withoutDeferredSteps(entry.steps, allSteps)
-      .filter((step) => isCalm || isUrgent(step))
+      .filter(isDue)
       .filter((step, index) => index === 0 || isCritical(step)),
   }));
 };
