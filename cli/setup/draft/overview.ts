@@ -16,9 +16,9 @@ export const monthlyUsd = {
   /** With the `fast` profile. */
   datastore: { first: 10.48, further: 6.616 },
   /** With a spare in both Regions. `first` applies with `backupsOnly`. */
-  cache: { first: 3.56, further: 1.43 },
+  cache: { first: 3.57, further: 1.43 },
   /** What the failover's checks and alarms add if there is neither a datastore nor `backupsOnly`. */
-  unusedFailover: 1.08,
+  unusedFailover: 1.09,
   /** Daily backups for a week in two Regions, and for the further week in which S3 keeps a deleted one. */
   gigabyte: 1.24,
 } as const;
