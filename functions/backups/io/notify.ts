@@ -190,7 +190,10 @@ const pageOutage = async (
 /** Never rejects. */
 const readTasks = (ports: WatchPorts, { config, localRegion, name }: WatchedCache): Promise<RemainingTasks> =>
   Promise.race([
-    readRemaining(ports, { config, region: localRegion }, name).catch(() => undefined),
+    readRemaining(ports, { config, region: localRegion }, name).catch((error: unknown) => {
+      ports.log.warn('could not read the remaining tasks', { name, reason: String(error) });
+      return undefined;
+    }),
     ports.clock.sleep(maxReadMs).then(() => undefined),
   ]);
 
