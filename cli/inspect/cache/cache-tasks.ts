@@ -39,7 +39,7 @@ export const listCacheTasks = (cacheState: CacheState): readonly RemainingTask[]
   return tasks ?? [];
 };
 
-/** Lists what only gdf knows about the clusters in the tasks, because it reads the journals of both Regions. */
+/** Lists the alternatives to the tasks, and their warnings. Pages lack them, because they need both Regions' journals. */
 export const listTaskCaveats = (cacheState: CacheState, tasks: readonly RemainingTask[]): readonly Advice[] => {
   const active = findCurrentCluster(cacheState);
   const activeKeys = active && findLastKeyCount(cacheState, active);

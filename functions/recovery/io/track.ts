@@ -16,7 +16,7 @@ const noteKey = 'recoveries';
 
 /**
  * Stores what a pass has found, and sends the pages that are due. `check` gets the names that are already tracked.
- * Never rejects. After a failure, a later pass sends the page.
+ * Never rejects. A later pass sends a page that SNS has rejected, but not one whose write took effect and then timed out.
  */
 export const trackRecoveries = async (
   { clock, journal, log, pager }: Pick<Ports, 'clock' | 'journal' | 'log' | 'pager'>,
