@@ -16,6 +16,10 @@ test.each(pages.map((page) => [page.file, page] as const))('every link in %s res
   expect(broken).toEqual([]);
 });
 
+test('no page contains a merge conflict', () => {
+  expect(pages.filter(({ text }) => /^(<{7}|>{7}) /m.test(text)).map(({ file }) => file)).toEqual([]);
+});
+
 test('the index links to every page of the manual', () => {
   const listed = linksOf(pageOf('docs/README.md')).map((target) => path.join('docs', target));
   const manual = pages.map(({ file }) => file).filter((file) => file.startsWith('docs/'));
