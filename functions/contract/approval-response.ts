@@ -21,7 +21,7 @@ const flag = z
 /**
  * The input of the `failover-approval` workflow. The schema is strict, so that a misspelt `decline` can never approve.
  */
-const ConsoleResponse = z.strictObject({
+export const ConsoleResponse = z.strictObject({
   datastore: text("the datastore's name").max(200).toLowerCase(),
   /** The id of the approval request. */
   request: text('the id from the page').max(200).toLowerCase(),

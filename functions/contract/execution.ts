@@ -47,6 +47,7 @@ export const Run = z.strictObject({
   fence: z.boolean().optional(),
   allowStaleDns: z.boolean().optional(),
   trigger: Trigger,
+  /** This field and the next keep their placeholders only in an override. */
   reason: z.string().optional(),
   requestedBy: z.string().optional(),
   override: z.array(Guard),

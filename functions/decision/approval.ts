@@ -3,6 +3,7 @@ import type { Epoch } from '../contract/epoch.ts';
 import { InvalidRequest, PlanChanged } from '../contract/errors.ts';
 import type { Decision, Evidence, GuardViolation } from '../contract/evidence.ts';
 import type { Assessment, Run } from '../contract/execution.ts';
+import { isPlaceholder } from '../contract/placeholders.ts';
 import type { Policy } from '../contract/policy.ts';
 import { formatZodIssues } from '../contract/problems.ts';
 import { guards } from '../contract/request.ts';
@@ -11,6 +12,7 @@ import { formatTime, formatUpperBound } from '../shared/time.ts';
 import { checkTwoPersonRule, namePlaceholder, parsePrincipal } from '../state/principal.ts';
 import { getReportedLossMs } from './data-loss.ts';
 import { dataLosingGuards } from './guards.ts';
+import { mayPrimaryBeServing } from './partition.ts';
 
 /** Lists what an approver is asked to accept: every blocking guard, and every waiver that may lose data. */
 export const listGuardsToApprove = (decision: Decision): readonly GuardViolation[] => [
@@ -134,6 +136,14 @@ const checkApproverName = ({ action, approvedBy }: Approval): string | undefined
   if (action === 'promote' && approvedBy === namePlaceholder) return undefined;
   const principal = parsePrincipal(approvedBy);
   return 'problem' in principal ? `approvedBy: ${principal.problem}` : undefined;
+};
+
+/** Throws `PlanChanged` if an approval without a name would waive a guard while the primary may be serving. */
+export const requireEditedApproval = ({ approvedBy, waives }: Approval, evidence: Evidence): void => {
+  if (waives.length > 0 && isPlaceholder(approvedBy) && mayPrimaryBeServing(evidence))
+    throw new PlanChanged(
+      `the primary may be serving its clients, so an approval must have your name in place of ${namePlaceholder}`,
+    );
 };
 
 const comparedFields = ['action', 'datastore', 'target', 'epoch', 'lossBoundMs'] as const;

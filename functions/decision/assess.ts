@@ -21,6 +21,7 @@ import { findSuccessor } from '../state/successor.ts';
 import { assessCandidate, findIneligibilityReason, findPreferredTarget } from './candidate.ts';
 import { assessClientAlarms } from './client-alarms.ts';
 import { assessPrimaryApi, assessTestWrite, isUnconfirmable } from './confirmations.ts';
+import { isOverrideIgnored } from './partition.ts';
 import { computeBadSince, hasUnwritableShard } from './probe-history.ts';
 import { getLatestIntent, isPromotionCallPending, isSeparating } from './promoted.ts';
 import {
@@ -32,7 +33,7 @@ import {
 } from './replication.ts';
 
 /** The context of an assessment: the trigger, the waived guards and the expected primary. */
-export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrimary'> & {
+export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrimary' | 'reason' | 'requestedBy'> & {
   /** For a switchover: the result of the fence trial, and whether DNS clients could follow. */
   readonly trial?: Omit<SwitchoverEvidence, 'dark'> | undefined;
   /** The time at which this run first observed the datastore being modified. */
@@ -70,7 +71,7 @@ export const assessEvidence = (observation: Observation, context: AssessmentCont
     readAt,
     here: localRegion,
     trigger: context.trigger,
-    override: [...context.override],
+    override: isOverrideIgnored(context, outage) ? [] : [...context.override],
     automation: observation.automation,
     ...(observation.switchNote !== undefined && { switchNote: observation.switchNote }),
     roles: {

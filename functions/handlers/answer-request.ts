@@ -9,7 +9,9 @@ import {
 } from '../contract/approval-response.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import { Run } from '../contract/execution.ts';
+import { names } from '../contract/names.ts';
 import type { Settings } from '../contract/settings.ts';
+import { throwIfMisdirected } from '../contract/workflow-inputs.ts';
 import { checkSecondApprover, requireOpenRequest, toTaskResponse } from '../decision/approval-response.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
@@ -37,6 +39,7 @@ const WaitingRun = z.object({ run: Run.pick({ trigger: true, requestedBy: true }
 export const answerRequest =
   ({ clock, journal, approvalRequests }: HandlerPorts, { region, config }: Settings) =>
   async (input: z.infer<typeof ResponseInput>): Promise<ApprovalWorkflowOutput> => {
+    throwIfMisdirected(config, names.approval, input.answer);
     const response = parseConsoleResponse(input.answer);
     getDatastore(config, response.datastore);
     const incident = await journal.readIncident(response.datastore);

@@ -1,12 +1,15 @@
 import { bus } from '../aws/bus.ts';
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
+import { print } from '../contract/advice.ts';
+import type { Config } from '../contract/config.ts';
 import { isDryRun, type Outcome } from '../contract/execution.ts';
 import { rehearsalKeys } from '../contract/game-day-setup.ts';
 import { type RunState, StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { withSummary } from '../contract/summary.ts';
 import { isOpenRequest } from '../decision/approval.ts';
+import { describeIgnoredOverride, describeOpenRequest } from '../failover/held-run.ts';
 import { buildRunOutcome } from '../failover/outcome.ts';
 import { summariseOutcome } from '../failover/summary.ts';
 import { evaluateAvailability } from '../health/availability.ts';
@@ -15,7 +18,7 @@ import { getRecoveryAfterAssessment, getSignalsAtClose, isAssessmentOutdated } f
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { notifyAll, pageOnce } from '../paging/io/notify.ts';
+import { notifyAll, pageOnce, readPageHistory } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
 import { isGameDayPausing } from '../paging/lead/game-day.ts';
 import { buildRunOutcomePage, type OutcomePageInput, wasWritable } from '../paging/pages/run-outcome.ts';
@@ -47,7 +50,8 @@ export const closeIncident =
     const { replicationGroups } = datastore;
     const dns = getDnsClientsAfterRun(state, datastore);
     const otherRegions = Object.keys(replicationGroups).filter((other) => other !== region);
-    const settings = { cooldownSeconds: datastore.policy.cooldown, fewerWakes: config.fewerWakes };
+    const { fewerWakes, approveInConsole } = config;
+    const settings = { cooldownSeconds: datastore.policy.cooldown, fewerWakes, approveInConsole };
     const suppressionReason = getRunSuppressionReason(state, outcome);
     if (suppressionReason)
       logSuppressedPage(ports, { datastore: run.datastore, about: 'run', reason: suppressionReason });
@@ -75,8 +79,17 @@ export const closeIncident =
       throw new Error('neither SNS nor EventBridge accepted the message');
     const notificationFailures = failed.map(({ way, reason }) => `${way} could not be notified: ${reason}`);
     const output = { ...outcome, degraded: [...outcome.degraded, ...notificationFailures] };
-    return withSummary(summariseOutcome(output, state), output);
+    const incident =
+      run.trigger === 'automatic' || !isUnchanged(outcome) ? {} : await readPageHistory(ports, run.datastore);
+    const sentences = [
+      describeOpenRequest(state, { incident, approveInConsole, now: clock.now().getTime() }),
+      summariseOutcome(output, state),
+      describeIgnoredOverride(state),
+    ];
+    return withSummary(sentences.flatMap((sentence) => (sentence ? print(config, sentence) : [])).join(' '), output);
   };
+
+const isUnchanged = ({ outcome }: Outcome): boolean => outcome === 'held' || outcome === 'planned';
 
 /**
  * Releases the lock and withdraws this run's approval request, which can no longer be answered. If this run took the
@@ -102,7 +115,7 @@ const releaseLock = async (
 /** If the run changed something, its full state is kept permanently, because reports are built from it. */
 const recordOutcome = (journal: Ports['journal'], state: RunState, outcome: Outcome): Promise<void> => {
   const { datastore, execution } = state.run;
-  return outcome.outcome === 'held' || outcome.outcome === 'planned'
+  return isUnchanged(outcome)
     ? journal.note(datastore, execution.name, JSON.stringify(outcome))
     : journal.keep(datastore, execution.name, JSON.stringify({ ...outcome, state }));
 };
@@ -115,11 +128,11 @@ const isDeclined = ({ unapproved }: RunState): boolean => unapproved?.Error === 
 /** Changes, and responses to an operator's actions, are paged immediately. */
 const pageOutcome = async (
   ports: HandlerPorts,
-  facts: Omit<OutcomePageInput, 'availability' | 'outage'>,
+  { approveInConsole, ...facts }: Omit<OutcomePageInput, 'availability' | 'outage'> & Pick<Config, 'approveInConsole'>,
 ): Promise<void> => {
   const { state, outcome } = facts;
   const { run, assessment, promotion } = state;
-  const isUnchanged = outcome.outcome === 'held' || outcome.outcome === 'planned';
+  const hasChanged = !isUnchanged(outcome);
   const evidence = assessment?.evidence;
   // A switchover moves only a healthy primary, so it neither starts an outage nor replaces a Region that is down.
   const wasPrimaryHealthy = wasWritable(evidence) || run.trigger === 'planned';
@@ -129,20 +142,20 @@ const pageOutcome = async (
   // paged it.
   const hasOperatorResponded =
     state.separationApproval !== undefined || state.separationError?.Error === 'ApprovalDeclined';
-  const wasAlreadyPaged = !isUnchanged && state.separationError !== undefined && !hasOperatorResponded;
+  const wasAlreadyPaged = hasChanged && state.separationError !== undefined && !hasOperatorResponded;
   const reasons = outcome.objections.map(({ guard }) => guard).join(',') || (outcome.heldBy ?? '');
   const laterChecks =
-    isUnchanged && isAssessmentOutdated(assessment, ports.clock.now())
+    !hasChanged && isAssessmentOutdated(assessment, ports.clock.now())
       ? await readLaterChecks(ports.journal, run.datastore)
       : {};
   await pageOnce(ports, {
     datastore: run.datastore,
-    topic: isUnchanged ? `held:${reasons}` : 'over',
+    topic: hasChanged ? 'over' : `held:${reasons}`,
     skipsDeduplication: !wasAlreadyPaged,
     since: isDryRun(run) || wasPrimaryHealthy ? undefined : evidence?.badSince,
-    replaced: isUnchanged || wasPrimaryHealthy || outcome.outcome === 'adopted' ? undefined : replacedRegion,
-    switchoverStartedAt: run.trigger === 'planned' && !isUnchanged ? Date.parse(run.openedAt) : undefined,
-    page: (outage, servedSince, pause) => {
+    replaced: !hasChanged || wasPrimaryHealthy || outcome.outcome === 'adopted' ? undefined : replacedRegion,
+    switchoverStartedAt: run.trigger === 'planned' && hasChanged ? Date.parse(run.openedAt) : undefined,
+    page: (outage, servedSince, incident) => {
       const availability = evaluateAvailability(
         getSignalsAtClose(assessment, {
           ...laterChecks,
@@ -152,8 +165,10 @@ const pageOutcome = async (
         }),
       );
       const outageStart = run.trigger === 'planned' ? undefined : outage;
-      const isGameDay = isGameDayPausing(pause, ports.clock.now().getTime());
-      return buildRunOutcomePage({ ...facts, availability, outage: outageStart, isGameDay });
+      const now = ports.clock.now().getTime();
+      const isGameDay = isGameDayPausing(incident.gameDayPause, now);
+      const openRequest = describeOpenRequest(state, { incident, approveInConsole, now });
+      return buildRunOutcomePage({ ...facts, availability, outage: outageStart, isGameDay, openRequest });
     },
   });
 };

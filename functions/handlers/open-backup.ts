@@ -20,10 +20,12 @@ import { BackupFailed, InvalidRequest } from '../contract/errors.ts';
 import { OpenInput } from '../contract/execution.ts';
 import { isGdfMoveBackup } from '../contract/execution-name.ts';
 import { getKindTraits } from '../contract/kinds.ts';
+import { names } from '../contract/names.ts';
 import { formatZodIssues } from '../contract/problems.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
+import { throwIfMisdirected } from '../contract/workflow-inputs.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -49,6 +51,7 @@ export const openBackup =
   (ports: HandlerPorts, settings: Settings) =>
   async ({ request, execution }: OpenInput): Promise<Backup> => {
     const { config, region: localRegion } = settings;
+    throwIfMisdirected(config, names.backup, request);
     const parsed = BackupRequest.safeParse(request);
     if (!parsed.success)
       throw new InvalidRequest(`${formatZodIssues(parsed.error, 'the input')}; {"cache": "<name>"} is enough`);

@@ -11,9 +11,11 @@ import { OpenInput } from '../contract/execution.ts';
 import { type GameDay, GameDayRequest } from '../contract/game-day.ts';
 import { getGameDayTarget, rehearsalKeys } from '../contract/game-day-setup.ts';
 import type { FailoverBlocker } from '../contract/journal.ts';
+import { names } from '../contract/names.ts';
 import { parseRequest } from '../contract/problems.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
+import { throwIfMisdirected } from '../contract/workflow-inputs.ts';
 import { readDnsBlocker, readPlannedDns } from '../failover/io/planned-dns.ts';
 import {
   findGameDayBlocker,
@@ -55,6 +57,7 @@ const minSoakAfterOutage = 2;
 const openGameDay =
   (ports: GameDayPorts, { config, region }: Settings) =>
   async ({ request, execution }: OpenInput): Promise<GameDay> => {
+    throwIfMisdirected(config, names.gameDay, request);
     const parsed = parseRequest(GameDayRequest, request);
     const datastore = getDatastore(config, parsed.datastore);
     const targetRegion = getGameDayTarget(datastore);

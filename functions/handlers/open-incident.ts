@@ -3,9 +3,12 @@ import { journal } from '../aws/journal.ts';
 import { InvalidRequest, ReconcileAtWork } from '../contract/errors.ts';
 import { isDryRun, OpenInput, type Run } from '../contract/execution.ts';
 import type { DatastoreLock, Incident } from '../contract/journal.ts';
+import { names } from '../contract/names.ts';
+import { pickPlaceholders } from '../contract/placeholders.ts';
 import { parseRequest } from '../contract/problems.ts';
 import { automaticRequesters, FailoverRequest } from '../contract/request.ts';
 import type { Settings } from '../contract/settings.ts';
+import { throwIfMisdirected } from '../contract/workflow-inputs.ts';
 import { dataLosingGuards } from '../decision/guards.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
@@ -36,6 +39,7 @@ type HandlerPorts = Pick<Ports, 'clock' | 'executions' | 'journal'>;
 export const openIncident =
   (ports: HandlerPorts, { config }: Settings) =>
   async ({ request, execution }: OpenInput): Promise<Run> => {
+    throwIfMisdirected(config, names.stateMachine, request);
     const hint = `configured datastores: ${Object.keys(config.datastores).join(', ')}`;
     const failoverRequest = requireRequesterName(validateModeOptions(parseRequest(FailoverRequest, request, hint)));
     const { policy } = getDatastore(config, failoverRequest.datastore);
@@ -46,6 +50,8 @@ export const openIncident =
       : await lockDatastore(ports, { datastore: failoverRequest.datastore, owner, trigger });
     return {
       ...failoverRequest,
+      // Only the evidence shows whether an unedited override may waive its guards.
+      ...(failoverRequest.override.length > 0 && pickPlaceholders(request)),
       trigger,
       execution: { ...execution, id: owner },
       openedAt: ports.clock.now().toISOString(),

@@ -25,9 +25,11 @@ import type { BackedUpCache } from '../contract/backups.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import { OpenInput } from '../contract/execution.ts';
 import { getKindTraits } from '../contract/kinds.ts';
+import { names } from '../contract/names.ts';
 import { parseRequest } from '../contract/problems.ts';
 import { RestoreRequest, type StartedRestore } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
+import { throwIfMisdirected } from '../contract/workflow-inputs.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -39,6 +41,7 @@ import { step } from '../middleware/step.ts';
 export const openRestore =
   (ports: RestorePorts, settings: Settings) =>
   async ({ request: input, execution }: OpenInput): Promise<StartedRestore> => {
+    throwIfMisdirected(settings.config, names.restore, input);
     const request = parseRequest(RestoreRequest, input);
     const { config, region } = settings;
     const cache = getBackedUpCache(config, request.cache);

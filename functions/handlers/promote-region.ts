@@ -11,7 +11,7 @@ import type { Promotion, Run } from '../contract/execution.ts';
 import type { Intent } from '../contract/journal.ts';
 import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
-import { parseApproval, proposePromotion, validateApproval } from '../decision/approval.ts';
+import { parseApproval, proposePromotion, requireEditedApproval, validateApproval } from '../decision/approval.ts';
 import { decide, decideAfterApproval } from '../decision/decide.ts';
 import { buildPlanChangedError } from '../decision/recheck.ts';
 import { getRemainingPersistenceMs, maxPersistenceWaitMs } from '../decision/replication.ts';
@@ -134,6 +134,7 @@ const confirmAction = (
   if (action === 'adopt') return { kind: action };
   if (action !== 'promote') throw buildPlanChangedError(action, cause);
   if (response === undefined) return { kind: action };
+  requireEditedApproval(response, evidence);
   const proposedTerms = proposePromotion(run.datastore, { decision, evidence });
   const request = observation.incident.approval;
   // The approval was used for a call that was throttled, and also covers the next attempt at the same promotion.

@@ -77,7 +77,7 @@ export const requestApproval =
       skipsDeduplication: true,
       opensNewIncident: true,
       since: evaluateAvailability(getSignalsFromEvidence(evidence)).state === 'served' ? undefined : evidence.badSince,
-      page: (outage, _, pause) =>
+      page: (outage, _, { gameDayPause: pause }) =>
         withStandbyHost(
           buildApprovalRequestPage({
             run,

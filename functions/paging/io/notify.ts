@@ -1,4 +1,4 @@
-import type { GameDayPause, Incident, Outage } from '../../contract/journal.ts';
+import type { Incident, Outage } from '../../contract/journal.ts';
 import type { DatastoreName, Region } from '../../contract/region.ts';
 import type { IncidentRole } from '../../contract/shared-incidents.ts';
 import type { Ports } from '../../ports.ts';
@@ -43,8 +43,8 @@ interface PageUpdate {
   readonly switchoverStartedAt?: number | undefined;
   /** Sends a `HELD` page in place of the pager, if it may share an incident. Other kinds always open their own. */
   readonly share?: ((page: Page) => Promise<IncidentRole | undefined>) | undefined;
-  /** Builds the page from the outage's start and end times and any game day pause, where the journal has them. */
-  readonly page: (outage: string | undefined, servedSince: string | undefined, pause?: GameDayPause) => Page;
+  /** Builds the page from the outage's start and end times and the datastore's item, where the journal has them. */
+  readonly page: (outage: string | undefined, servedSince: string | undefined, incident: Partial<Incident>) => Page;
 }
 
 /**
@@ -54,7 +54,8 @@ interface PageUpdate {
 export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<boolean> => {
   const { datastore, topic, skipsDeduplication, opensNewIncident, since, page } = update;
   const now = ports.clock.now().getTime();
-  const { outage, gameDayPause, approval } = await readPageHistory(ports, datastore);
+  const incident = await readPageHistory(ports, datastore);
+  const { outage, gameDayPause } = incident;
   const previous = await discardSwitchoverPause(ports, update, outage);
   if (!skipsDeduplication && !opensNewIncident && !isPageDue(previous, topic, now)) {
     logSuppressedPage(ports, { datastore, about: topic, reason: 'AlreadyPaged' });
@@ -63,7 +64,7 @@ export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<
   const isOutageOpen = previous !== undefined && !hasEnded(previous, now);
   const outageStart =
     since === undefined && !isOutageOpen ? undefined : recordOutagePage(previous, { topic, now, since }).since;
-  const draft = withClosedRequest(page(outageStart, previous?.servedSince, gameDayPause), { approval, outage });
+  const draft = withClosedRequest(page(outageStart, previous?.servedSince, incident), incident);
   // A manual dry run is not an outage update, and must not delay the page for a run that really is held.
   const isRecorded = shouldRecord(update, previous) && !(skipsDeduplication && draft.kind === 'dryRun');
   // If the end of an earlier outage was never paged, its incidents are still open.
@@ -131,7 +132,11 @@ const shouldRecord = ({ topic, since, replaced }: PageUpdate, previous: Outage |
   return isFailureTopic(topic) || (belongsToOutage && (isEndTopic(topic) || !hasOutageEnded));
 };
 
-const readPageHistory = async ({ journal, log }: PagingPorts, datastore: DatastoreName): Promise<Partial<Incident>> => {
+/** Never rejects: a page is sent even if the journal cannot be read. */
+export const readPageHistory = async (
+  { journal, log }: PagingPorts,
+  datastore: DatastoreName,
+): Promise<Partial<Incident>> => {
   try {
     return await journal.readIncident(datastore);
   } catch (error) {

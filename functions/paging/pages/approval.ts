@@ -23,6 +23,7 @@ import {
   formatEvidence,
   formatExpectedLoss,
   formatGuardViolation,
+  formatPlaceholderRule,
   formatRisks,
   getPromotionMove,
 } from './lines.ts';
@@ -90,9 +91,9 @@ export const buildApprovalRequestPage = (facts: ApprovalPageInput): Page => {
   };
 };
 
-const listShellCommands = ({ run, request, region, token }: ApprovalPageInput): readonly PageCommand[] => [
+const listShellCommands = ({ run, assessment, request, region, token }: ApprovalPageInput): readonly PageCommand[] => [
   {
-    label: 'To approve',
+    label: `To approve${formatPlaceholderRule(request.asked.waives, assessment.evidence)}`,
     gdf: gdfCommand('approve', run.datastore, { region }),
     // Mail servers wrap lines longer than 998 characters, and a token has almost 700.
     command: aws(
@@ -117,7 +118,7 @@ const listManualFailoverCommands = ({ run, assessment, region }: ApprovalPageInp
   if (mayOverrideLoseData(input)) return [];
   return [
     {
-      label: advice`If you do not have CLI access, you can fail over from the console with operator permissions. Start an execution of "${machineName(names.stateMachine)}" in ${region} with`,
+      label: advice`If you do not have CLI access, you can fail over from the console with operator permissions${formatPlaceholderRule(input.override, assessment.evidence)}. Start an execution of "${machineName(names.stateMachine)}" in ${region} with`,
       command: JSON.stringify(input),
       link: buildWorkflowLink(names.stateMachine, run.execution.id),
     },

@@ -15,7 +15,7 @@ export const listConsoleApprovalCommands = (request: ApprovalRequest): readonly 
   const response = { datastore, request: getApprovalRequestId(request), by: namePlaceholder };
   return [
     {
-      label: advice`To approve in the console, start an execution of "${machineName(names.approval)}" in ${target} with`,
+      label: advice`To approve in the console, start an execution of "${machineName(names.approval)}" in ${target} with this line, and fill in your name`,
       command: JSON.stringify(response),
       link: buildWorkflowLink(names.approval, request.owner),
     },

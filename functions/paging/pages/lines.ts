@@ -10,6 +10,7 @@ import type { PageMove } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
 import { getSourceVerdict, isShardDown } from '../../decision/confirmations.ts';
 import { findKeyLossFault, getReportedLossMs, isOverestimate } from '../../decision/data-loss.ts';
+import { failsInPrimaryRegion, mayBePartition, mayPrimaryBeServing } from '../../decision/partition.ts';
 import { mayOverrideLoseData } from '../../failover/override.ts';
 import type { Availability } from '../../health/availability.ts';
 import { toSentence, withFullStop } from '../../shared/sentence.ts';
@@ -94,10 +95,6 @@ const describeLoss = (evidence: Evidence): string => {
   return mayAcceptWrites ? 'unknown, because the primary may still be accepting writes' : 'unknown';
 };
 
-/** Whether a test write fails in the primary's own Region. */
-const failsInPrimaryRegion = ({ confirmations }: Evidence): boolean =>
-  confirmations.some(({ code }) => code === 'FailsThere');
-
 /**
  * States what the recovery point proves. Those writes are not necessarily safe, because a secondary also replicates an
  * emptied primary.
@@ -142,16 +139,6 @@ export const ignoreApprovalAdvice = 'Ignore any open approval request.';
 /** Replacement nodes start empty, and a secondary replicates its primary even if the primary is empty. */
 export const formatEmptyNodesWarning = (region: Region, secondaries = 'the other Regions'): string =>
   `Warning: new nodes in ${region} start empty, and ${secondaries} will replicate the empty cache.`;
-
-/**
- * Whether replication has stopped without any evidence that the primary itself has failed, from a witness, a client
- * alarm or a test write in its Region.
- */
-export const mayBePartition = (evidence: Evidence): boolean =>
-  evidence.dataArriving.verdict === 'stopped' &&
-  !failsInPrimaryRegion(evidence) &&
-  getSourceVerdict(evidence, 'primaryApi') !== 'down' &&
-  getSourceVerdict(evidence, 'clientView') !== 'down';
 
 /**
  * Describes the risks when replication has stopped or a shard is down but the primary Region may still respond. In a
@@ -241,10 +228,18 @@ export const buildOverrideRequest = (
   const condition = (step && conditions[step]) ?? '';
   const rerun = input.override === undefined ? 'To start the run again' : 'To override the guards';
   const purpose = isOutage ? `To fail over to ${region}${condition}` : rerun;
-  const warning = mayOverrideLoseData(input) ? ' (this may lose data, so a second person must approve it)' : '';
+  const warning = mayOverrideLoseData(input)
+    ? ' (this may lose data, so a second person must approve it)'
+    : formatPlaceholderRule(input.override, evidence);
   const terms: RequestMetadata = isOutage ? { purpose: 'EndOutage', ...(condition && { condition: 'if' }) } : {};
   return { label: `${purpose}${warning}`, ...terms, region, input };
 };
+
+/** Ends the label of an override or an approval that would not work as it is printed. */
+export const formatPlaceholderRule = (waivedGuards: unknown, evidence: Evidence | undefined): string =>
+  Array.isArray(waivedGuards) && waivedGuards.length > 0 && evidence && mayPrimaryBeServing(evidence)
+    ? ' (the primary may be serving its clients, so you must replace the placeholders)'
+    : '';
 
 /** Operators copy a command without reading the advice above it, so its label repeats the step's condition. */
 const conditions: Partial<Record<StepCode, string>> = {

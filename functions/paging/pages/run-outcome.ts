@@ -1,7 +1,16 @@
 import { buildFactsFromAvailability } from '../../advice/facts-from-availability.ts';
 import { getNextStep } from '../../advice/next-step.ts';
 import { describeStepIfAny } from '../../advice/step-text.ts';
-import { type Advice, acknowledgedName, advice, aws, gdf, quoted, withStatement } from '../../contract/advice.ts';
+import {
+  type Advice,
+  acknowledgedName,
+  advice,
+  aws,
+  gdf,
+  joinAdvice,
+  quoted,
+  withStatement,
+} from '../../contract/advice.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { parseCause } from '../../contract/error-code.ts';
 import type { Decision, Evidence, GuardViolation } from '../../contract/evidence.ts';
@@ -11,6 +20,8 @@ import type { PageMove } from '../../contract/page.ts';
 import { anonymousApprover } from '../../contract/placeholders.ts';
 import type { Region } from '../../contract/region.ts';
 import { getLastPromotionCheck, type RunState } from '../../contract/run-state.ts';
+import { mayBePartition } from '../../decision/partition.ts';
+import { describeIgnoredOverride } from '../../failover/held-run.ts';
 import { getLossAtPromotion, hasEvidenceOfLoss } from '../../failover/outcome.ts';
 import { buildSwitchoverOverride } from '../../failover/override.ts';
 import { type Availability, evaluateAvailability } from '../../health/availability.ts';
@@ -38,7 +49,6 @@ import {
   formatRisks,
   getChangeHeadline,
   getPromotionMove,
-  mayBePartition,
   notifyDataOwnersAdvice,
   unknownLossStatement,
 } from './lines.ts';
@@ -60,6 +70,8 @@ export interface OutcomePageInput {
   readonly fewerWakes?: boolean | 'grouped' | undefined;
   /** A game day is currently pausing writes. */
   readonly isGameDay?: boolean;
+  /** How to answer another run's approval request, if one is open. */
+  readonly openRequest?: Advice | undefined;
 }
 
 /**
@@ -111,7 +123,7 @@ const getDeclineOverrides = ({ fewerWakes, isGameDay }: OutcomePageInput): Parti
 
 type PageOpening = Pick<Page, 'clients' | 'refusal' | 'action' | 'move' | 'requests' | 'opensIncident'>;
 
-const buildStoppedOpening = ({ outcome, state, availability }: OutcomePageInput): PageOpening => {
+const buildStoppedOpening = ({ outcome, state, availability, openRequest }: OutcomePageInput): PageOpening => {
   // A dry run's outcome does not include an override, but its page explains how a switchover can proceed.
   const overrideWith = outcome.overrideWith ?? buildSwitchoverOverride(state);
   const result = { ...outcome, overrideWith, stoppedBy: parseCause(state.stopped).code };
@@ -120,10 +132,11 @@ const buildStoppedOpening = ({ outcome, state, availability }: OutcomePageInput)
     evidence: state.assessment?.evidence,
   });
   const isDryRun = outcome.outcome === 'planned';
+  const nextStep = isDryRun && availability.state !== 'unserved' ? dryRunLine : describeStepIfAny(step);
   return {
     clients: availability,
     refusal: findWriteErrorCode(state.assessment?.evidence),
-    action: isDryRun && availability.state !== 'unserved' ? dryRunLine : describeStepIfAny(step),
+    action: openRequest ? joinAdvice([openRequest, nextStep ?? []].flat(), ' ') : nextStep,
     move: isDryRun || requests.length > 0 ? getPromotionMove('offered', state.assessment?.evidence) : undefined,
     requests,
     ...((step.code === 'Nothing' || step.code === 'SeeStatus') && { opensIncident: false }),
@@ -257,6 +270,7 @@ const describeStop = ({ outcome, state, availability }: OutcomePageInput): Pick<
   const isEndedByRun = (reason: string): boolean => reason === 'PromotionUntried' && state.run.mode === 'switchover';
   const loss = needsFailoverDecision ? formatExpectedLoss(evidence) : [];
   const reasons = [...formatReasons(outcome, decision), ...describeNextRequest(outcome, state.run, availability)];
+  const ignoredOverride = describeIgnoredOverride(state) ?? [];
   const evidenceAge = describeEvidenceAge({ outcome, state, availability });
   const findings = [
     ...blockers.map(formatGuardViolation),
@@ -269,10 +283,12 @@ const describeStop = ({ outcome, state, availability }: OutcomePageInput): Pick<
   ];
   const assessmentFacts = [...loss, ...findings];
   return {
-    facts:
+    facts: [
+      ignoredOverride,
       evidenceAge && assessmentFacts.length > 0
         ? [...reasons, evidenceAge, ...assessmentFacts]
         : [...loss, ...reasons, ...findings],
+    ].flat(),
     details: [
       ...(evidence && (needsFailoverDecision || isUnconfirmed) && !isStale ? formatEvidence(evidence) : []),
       ...(outcome.plan ?? []).map(({ call, before, after }) => `Would call ${call}: ${before} -> ${after}`),
