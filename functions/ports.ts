@@ -18,11 +18,13 @@ import type {
 import type { Message } from './contract/message.ts';
 import type { Channel } from './contract/names.ts';
 import type { Page } from './contract/page.ts';
+import type { PublishedEndpoint } from './contract/published-endpoint.ts';
 import type { DatastoreName, Region } from './contract/region.ts';
 import type { SharedIncident } from './contract/shared-incidents.ts';
 import type { Credentials, TouchRequest, TouchResponse } from './contract/touch.ts';
 import type { Recoveries } from './contract/tracked-incidents.ts';
 import type { WitnessRequest, WitnessResponse } from './contract/witness.ts';
+import type { RestartJournal } from './restart-ports.ts';
 import type {
   AlarmView,
   CallResult,
@@ -254,6 +256,8 @@ export interface Pager {
    * recipients. Returns `NotPaged` if the pager topic rejected a page that should open an incident.
    */
   readonly page: (page: Page) => Promise<'NotPaged' | undefined>;
+  /** Whether this Region has a pager, and ECS services that restart when the cache's endpoint changes. */
+  readonly awaitsServices: (cache: string) => boolean;
   /** Resolves the pager incident without notifying operators. */
   readonly resolve: (page: Page) => Promise<void>;
   /** Sends a page like `page` but does not record it, and returns the result for each topic. */
@@ -287,6 +291,8 @@ export interface CacheCheck {
   readonly isAvailable: boolean;
   /** The outage record as the pass read it. */
   readonly outage: Outage | undefined;
+  /** The endpoint that the ECS services should have. */
+  readonly published?: PublishedEndpoint | undefined;
 }
 
 export interface RecoveryObserver {
@@ -446,6 +452,7 @@ export interface Ports {
   readonly queue: Queue;
   readonly records: DnsRecords;
   readonly rehearsal: Rehearsal;
+  readonly restartJournal: Pick<RestartJournal, 'read'>;
   readonly secrets: Secrets;
   readonly separation: SeparationApi;
   readonly subscribers: Subscribers;

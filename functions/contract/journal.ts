@@ -151,6 +151,11 @@ export const Outage = z.object({
   ),
   /** The dedup keys of the outage's open incidents. Absent if its pages were sent by release 0.2.0. */
   incidents: z.array(z.string()).readonly().optional(),
+  /**
+   * The incidents that stay open after a cutover until this Region's ECS services have restarted, and the time of that
+   * cutover's page. They are not in `incidents`, because they have alerted nobody to a later outage.
+   */
+  awaitingServices: z.object({ incidents: z.array(z.string()).readonly(), since: Instant }).optional(),
   /** The most severe state in the last few minutes, when it began, and when it eased. `gravity` is the severity. */
   worst: z
     .object({

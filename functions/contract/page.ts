@@ -94,7 +94,7 @@ export interface Page {
    * pages.
    */
   readonly opensKey?: AlertKey | undefined;
-  readonly resolvesKeys?: readonly (AlertKey | RunAlertKey)[];
+  readonly resolvesKeys?: readonly (AlertKey | RunAlertKey)[] | undefined;
   /** What resolves the incident. By default, a later page does if there is an `opensKey`, and otherwise an operator. */
   readonly resolvedBy?: Resolver | undefined;
   /** The cache whose `Recovery` resolves the incident, if that is a datastore's backups. */

@@ -7,6 +7,7 @@ import { journal } from '../aws/journal.ts';
 import { monitoring } from '../aws/monitoring.ts';
 import { parameters } from '../aws/parameters.ts';
 import { records } from '../aws/records.ts';
+import { restartJournal } from '../aws/restart-journal.ts';
 import { cachingSecrets } from '../aws/secrets.ts';
 import { subscribers } from '../aws/subscribers.ts';
 import { topology } from '../aws/topology.ts';
@@ -36,6 +37,7 @@ import type { FailureStreak, Pass, PassFindings, ReconcilePorts } from '../recon
 import { addFailedPass } from '../reconcile/pass-state.ts';
 import { buildRegionInfo } from '../reconcile/region-info.ts';
 import { trackRecoveries } from '../recovery/io/track.ts';
+import { endOutages } from '../restart/io/end-outages.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../shared/call-result.ts';
 import { settleAll } from '../state/io/settle-all.ts';
 import { listDatastoresInRegion } from '../state/observation.ts';
@@ -127,6 +129,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     const findings: PassFindings = { checks: new Map(), recoveries: [], remaining: new Map() };
     const invocation = { settings, requestId, isFollowUp, findings, sharedIncidents: shareIncidents(ports, settings) };
     return settleAll(datastores, (name, datastore) => runPass({ ...invocation, name, datastore })).finally(async () => {
+      await endOutages(ports, settings, findings.checks);
       await finishPass({ startedAt, checks: findings.checks });
       await ports.pager.resolveRecovered(findings.recoveries);
       if (findings.remaining.size > 0) await trackRecoveries(ports, settings, async () => findings.remaining);
@@ -196,6 +199,7 @@ export const reconcileStep = step(
     pager: scheduledPager,
     parameters,
     records,
+    restartJournal,
     secrets: cachingSecrets,
     subscribers,
     topology,

@@ -28,6 +28,7 @@ import { shareIncidents } from '../paging/io/shared-incidents.ts';
 import type { CacheCheck } from '../ports.ts';
 import { trackRecoveries } from '../recovery/io/track.ts';
 import type { RecoveryCheck } from '../recovery/plan-pages.ts';
+import { endOutages } from '../restart/io/end-outages.ts';
 import { settleAll } from '../state/io/settle-all.ts';
 
 const Input = z.object({});
@@ -62,6 +63,7 @@ export const watchCaches = (ports: WatchPorts, settings: Settings) => {
         : keepTouchCacheWarm(sharedPorts, cacheEntry);
     })
       .finally(() => batch && pageBatch(ports, settings, batch))
+      .finally(() => endOutages(sharedPorts, settings, checks))
       .finally(() => finishPass({ startedAt, checks }))
       .finally(() => remaining.size > 0 && trackRecoveries(ports, settings, async () => remaining));
   };

@@ -99,7 +99,10 @@ export const getPageAlerts = (
   // A promotion resolves the outage's earlier incidents, so that any later failure alerts the on-call engineer again.
   const supersededAlerts = topic === 'began' ? openAlerts.filter((key) => !key.startsWith('ALARM')) : [];
   const firstKey = page.opensKey?.startsWith(`${alertKey}/`) ? page.opensKey : alertKey;
-  return { opensKey: escalations[0] ?? firstKey, resolvesKeys: withPageEnds(supersededAlerts) };
+  // A page that joined an incident from before the last cutover would alert nobody.
+  const { incidents: awaiting = [], since } = { ...previous?.awaitingServices };
+  const unusedKey = awaiting.includes(firstKey) ? (`${alertKey}/${since}` as const) : firstKey;
+  return { opensKey: escalations[0] ?? unusedKey, resolvesKeys: withPageEnds(supersededAlerts) };
 };
 
 /** Returns the outage's alerts that are still open after a page. A key loss takes over the one that it continues. */
@@ -115,6 +118,10 @@ export const listIncidentsAfterPage = (
 export const listOpenIncidents = (outage: Outage | undefined): readonly AlertKey[] =>
   outage?.incidents?.filter(isOutageAlert) ??
   (outage ? listPagesSinceEnd(outage).map(({ topic }) => toAlertName(topic)) : []);
+
+/** Returns the alerts that stay open until the ECS services have restarted. */
+export const listAwaitingIncidents = (outage: Outage | undefined): readonly AlertKey[] =>
+  outage?.awaitingServices?.incidents.filter(isOutageAlert) ?? [];
 
 export const isOutageAlert = (key: string): key is AlertKey => /^(ALARM|APPROVE|HELD|HELP|SEPARATE)(\/|$)/.test(key);
 

@@ -36,9 +36,8 @@ export const trackOutage = (
   // If no page was sent for the outage, no resolution page is needed.
   if (!previous || wasNeverPaged(previous)) return undefined;
   if (!previous.servedSince) return markRecovered(previous, getEndBeforeRecurrence(previous) ?? toIsoString(now));
-  return hasEnded(previous, now) && wasEndPaged(previous) && (isReplaced || !isAwaitingReplacedRegion(previous))
-    ? undefined
-    : previous;
+  const isAwaited = previous.awaitingServices !== undefined || (!isReplaced && isAwaitingReplacedRegion(previous));
+  return hasEnded(previous, now) && wasEndPaged(previous) && !isAwaited ? undefined : previous;
 };
 
 /** If no resolution page was sent for an earlier outage, the next outage inherits its incidents. */
@@ -117,12 +116,16 @@ const beginOutage = (previous: Outage | undefined, { since, now }: { since: numb
       ? { replaced: previous.replaced, told: previous.told.slice(-1) }
       : { told: [] }),
     ...(previous?.incidents && { incidents: previous.incidents }),
+    ...(previous?.awaitingServices && { awaitingServices: previous.awaitingServices }),
     revision: (previous?.revision ?? 0) + 1,
   };
 };
 
 const updateOutage = (outage: Outage, changes: Partial<Outage>): Outage => {
-  const { downSince, servedSince, servedBefore, replaced, hasEndPageFailed, ...rest } = { ...outage, ...changes };
+  const { downSince, servedSince, servedBefore, replaced, hasEndPageFailed, awaitingServices, ...rest } = {
+    ...outage,
+    ...changes,
+  };
   return {
     ...rest,
     ...(downSince !== undefined && { downSince }),
@@ -130,6 +133,7 @@ const updateOutage = (outage: Outage, changes: Partial<Outage>): Outage => {
     ...(servedBefore !== undefined && { servedBefore }),
     ...(replaced !== undefined && { replaced }),
     ...(hasEndPageFailed && { hasEndPageFailed }),
+    ...(awaitingServices && { awaitingServices }),
     revision: outage.revision + 1,
   };
 };
@@ -139,6 +143,9 @@ export const recordFailedPage = (outage: Outage, topic: Topic): Outage =>
   isEndTopic(topic) && outage.servedSince && !wasEndPaged(outage) && !outage.hasEndPageFailed
     ? updateOutage(outage, { hasEndPageFailed: true })
     : outage;
+
+/** Returns the outage record once the incidents that awaited the ECS services are resolved. */
+export const recordServicesResolved = (outage: Outage): Outage => updateOutage(outage, { awaitingServices: undefined });
 
 /** Whether the checks started failing after the outage ended, which indicates a new outage or a recurrence. */
 export const beganAfterRecovery = (outage: Outage | undefined, since: number | undefined): boolean =>
@@ -154,6 +161,7 @@ interface NewPage {
   readonly since?: number | undefined;
   readonly replaced?: string | undefined;
   readonly incidents?: Outage['incidents'];
+  readonly awaitingServices?: Outage['awaitingServices'];
   /** The page did not open an incident. */
   readonly isQuiet?: boolean;
   readonly incident?: IncidentRole | undefined;
@@ -162,7 +170,7 @@ interface NewPage {
 /** Adds a page to the outage record, and starts a new record if there is none. */
 export const recordOutagePage = (
   previous: Outage | undefined,
-  { topic, now, since, replaced, incidents, isQuiet, incident }: NewPage,
+  { topic, now, since, replaced, incidents, awaitingServices, isQuiet, incident }: NewPage,
 ): Outage => {
   const beganAt = since ?? (isFailureTopic(topic) ? now : undefined);
   const outage =
@@ -182,7 +190,8 @@ export const recordOutagePage = (
     ...(isEndTopic(topic) && { hasEndPageFailed: undefined }),
     servedBefore: undefined,
     ...(replaced !== undefined && { replaced }),
-    ...(incidents && { incidents }),
+    ...(incidents && { incidents: incidents.filter((key) => !awaitingServices?.incidents.includes(key)) }),
+    ...(awaitingServices && { awaitingServices }),
   });
 };
 

@@ -1,7 +1,7 @@
 import type { AwaitedRecovery, EntryChanges, IncidentEntries, IncidentEntry } from '../contract/incident-record.ts';
 import type { Recoveries } from '../contract/tracked-incidents.ts';
 import type { PassReport } from '../ports.ts';
-import { isOutageAlert, listOpenIncidents, parseDedupKey } from './incidents.ts';
+import { isOutageAlert, listAwaitingIncidents, listOpenIncidents, parseDedupKey } from './incidents.ts';
 import { isSettled, route, toOpenEntry, toResolution } from './route.ts';
 
 /*
@@ -51,7 +51,8 @@ export const resolveUnlistedIncidents = (
     const { datastore, alert } = parseDedupKey(key);
     const { isAvailable, outage } = { ...checks.get(datastore) };
     const listed = listOpenIncidents(outage);
-    if (!isOutageAlert(alert) || listed.includes(alert) || pagedAt > recordedUntil) return false;
+    if (!isOutageAlert(alert) || [...listed, ...listAwaitingIncidents(outage)].includes(alert)) return false;
+    if (pagedAt > recordedUntil) return false;
     // During an outage, an incident must not be resolved before its successor is open.
     return isAvailable === true || (listed.length > 0 && pagedAt < (outage?.downSince ?? ''));
   };

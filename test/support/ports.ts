@@ -145,6 +145,7 @@ const smallPorts = ({ hooks, reality, ...stage }: Omit<Stage, 'ports'>) =>
       page: (page) => hooks.around('pager.page', () => void stage.pages.push(messageOf(page, stage.settings.config))),
       resolve: (page) =>
         hooks.around('pager.resolve', () => void stage.resolved.push(...messageOf(page).pager.toResolve)),
+      awaitsServices: () => false,
       test: async () => [],
       retry: async () => true,
       flush: async () => undefined,
@@ -153,6 +154,7 @@ const smallPorts = ({ hooks, reality, ...stage }: Omit<Stage, 'ports'>) =>
       listLeases: async () => [],
       renewLease: async () => undefined,
     },
+    restartJournal: { read: async () => undefined },
     flags: {
       read: () => hooks.around('flags.read', () => undefined),
       raise: (flag) => hooks.around('flags.raise', () => void hooks.changes.push(`raise ${flag}`)),

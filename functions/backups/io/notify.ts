@@ -4,9 +4,11 @@ import type { Config } from '../../contract/config.ts';
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Outage } from '../../contract/journal.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { RemainingTasks } from '../../contract/recovery.ts';
 import type { Region } from '../../contract/region.ts';
 import { sharesIncidents } from '../../contract/shared-incidents.ts';
+import { deferResolutions } from '../../paging/awaiting-services.ts';
 import { listOpenIncidents } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { recordOutagePage } from '../../paging/outage-log.ts';
@@ -18,6 +20,7 @@ import { minuteMs } from '../../shared/time.ts';
 import { updateClusterRecord } from '../../state/io/cluster-record.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import { getFirstCluster } from '../../state/published-cluster.ts';
+import { getTargetHost } from '../../state/published-parameter.ts';
 import { getClusterCondition } from '../advice/condition.ts';
 import { discardIfSuperseded } from '../advice/next-step.ts';
 import {
@@ -82,11 +85,15 @@ const maxCutoverDelayMs = 2.5 * minuteMs;
 export const pageAvailability = async (
   ports: WatchPorts,
   watchedCache: WatchedCache,
-  { localCluster, movedAt, host, ...checkResult }: CheckResult & Omit<CutoverContext, 'inUse'>,
+  {
+    localCluster,
+    parameter,
+    ...checkResult
+  }: CheckResult & { readonly localCluster: Cluster; readonly parameter?: PublishedEndpoint | undefined },
 ): Promise<void> => {
   const { localRegion, name, cache, startedAt, memory } = watchedCache;
   const { availability, inUse } = checkResult;
-  const published = inUse.region;
+  const [published, movedAt, host] = [inUse.region, parameter?.promotedAt, parameter && getTargetHost(parameter)];
   const { outage: from } = await ports.journal.readIncident(name);
   if (from?.replaced === localRegion && published !== localRegion)
     return await pageCutoverOnce(ports, watchedCache, { localCluster, inUse, movedAt, host, from });
@@ -106,7 +113,7 @@ export const pageAvailability = async (
   const page = isRedundant ? undefined : plan.page;
   if (isRecorded)
     await pageOutage(ports, { ...watchedCache, ...checkResult, ...runs, now }, { ...plan, page, movedAt });
-  watchedCache.checks?.set(name, { isAvailable: availability.state === 'served', outage: from });
+  watchedCache.checks?.set(name, { isAvailable: availability.state === 'served', outage: from, published: parameter });
   const mayHaveIncident = memory?.unrecorded.has(name) || (from && mayHaveBeenPaged(from, check));
   if (isRecorded && mayHaveIncident && (availability.state === 'served' || availability.isAuthRejected)) {
     const { outcome } = await resolveUnrecordedIncident(ports, watchedCache, from);
@@ -374,11 +381,17 @@ const pageCutoverOnce = async (
   { from, ...cutover }: CutoverContext & { readonly from: Outage },
 ): Promise<void> => {
   const move = await prepareCutoverPage(ports, watchedCache, { ...cutover, from });
-  const page = buildCacheMovedPage(move);
+  const context = { previous: from, mayWait: ports.pager.awaitsServices(watchedCache.name), now: ports.clock.now() };
+  const { page, awaitingServices } = deferResolutions(buildCacheMovedPage(move), context);
   const send: SendPage = async ({ isQuiet }) => {
     await ports.pager.page(isQuiet ? { ...page, opensIncident: false } : page);
     const { replaced: _, ...outage } = from;
-    const to = recordOutagePage(outage, { topic: 'follows', incidents: [], now: ports.clock.now().getTime() });
+    const to = recordOutagePage(outage, {
+      topic: 'follows',
+      incidents: [],
+      awaitingServices,
+      now: ports.clock.now().getTime(),
+    });
     await ports.journal.updateOutage(watchedCache.name, { from, to });
   };
   if (batch && page.opensIncident) batch.moves.push({ ...move, send });

@@ -4,7 +4,6 @@ import { buildPrimaryRow } from '../../paging/primary-row.ts';
 import { compareCopies } from '../../publication/io/parameter.ts';
 import { classifyCallFailure, valueOrUndefined } from '../../shared/call-result.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
-import { getTargetHost } from '../../state/published-parameter.ts';
 import type { LocalCache } from '../catalog.ts';
 import { withKnownSpares } from '../clusters.ts';
 import { findLocalCluster } from '../parameter/local-cluster.ts';
@@ -129,8 +128,7 @@ const notify = async (
         availability,
         inUse: checkedCluster,
         localCluster,
-        movedAt: parameter?.promotedAt,
-        host: parameter && getTargetHost(parameter),
+        parameter,
         hasUnconfirmed: hasUnconfirmedParameter(pass),
       });
   } finally {

@@ -120,11 +120,11 @@ const resetAfterCutover = (
   { movedAt = '', now }: Pick<OutageCheck, 'movedAt' | 'now'>,
 ): Outage | undefined => {
   if (!outage) return undefined;
-  const { since, servedSince, told: pagesSent, incidents, revision } = outage;
+  const { since, servedSince, told: pagesSent, incidents, awaitingServices, revision } = outage;
   const isCutoverMarker = pagesSent[0]?.topic === 'follows' && pagesSent.length === 1;
   const wasEndedByCutover = servedSince !== undefined && wasEndPaged(outage) && movedAt > since;
   return isCutoverMarker || wasEndedByCutover
-    ? { since: new Date(now).toISOString(), told: [], ...(incidents && { incidents }), revision }
+    ? { since: new Date(now).toISOString(), told: [], ...(incidents && { incidents }), awaitingServices, revision }
     : outage;
 };
 

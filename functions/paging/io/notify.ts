@@ -4,6 +4,7 @@ import type { IncidentRole } from '../../contract/shared-incidents.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
+import { deferResolutions } from '../awaiting-services.ts';
 import {
   getPageAlerts,
   getPageIncidents,
@@ -82,13 +83,15 @@ export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<
     ...alerts,
     problemSince: alerts.opensKey && !isListed && !isEndTopic(topic) ? previous?.downSince : undefined,
   };
-  const delivery = await send(ports, finalPage, update).catch(async (error: unknown) => {
+  const mayWait = isRecorded && isEndTopic(topic) && ports.pager.awaitsServices(datastore);
+  const { page: sentPage, awaitingServices } = deferResolutions(finalPage, { previous, mayWait, now: new Date(now) });
+  const delivery = await send(ports, sentPage, update).catch(async (error: unknown) => {
     const to = previous && recordFailedPage(previous, topic);
     if (to !== previous) await attempt(() => ports.journal.updateOutage(datastore, { from: previous, to }));
     throw error;
   });
   if (isRecorded)
-    await recordPage(ports, { ...update, ...delivery }, previous).catch((error: unknown) => {
+    await recordPage(ports, { ...update, ...delivery, awaitingServices }, previous).catch((error: unknown) => {
       ports.log.warn('could not record the page', { datastore, reason: String(error) });
     });
   return true;
@@ -150,7 +153,15 @@ const maxAttempts = 3;
 
 const recordPage = async (
   { clock, journal }: PagingPorts,
-  { datastore, topic, since, replaced, sent: finalPage, incident }: PageUpdate & Delivery,
+  {
+    datastore,
+    topic,
+    since,
+    replaced,
+    sent: finalPage,
+    incident,
+    awaitingServices,
+  }: PageUpdate & Delivery & Pick<Outage, 'awaitingServices'>,
   storedOutage: Outage | undefined,
 ): Promise<void> => {
   const isQuiet = getPageIncidents(finalPage).toOpen === undefined;
@@ -165,6 +176,7 @@ const recordPage = async (
       isQuiet,
       incident,
       incidents: listIncidentsAfterPage(finalPage, from),
+      awaitingServices,
     });
     if (await journal.updateOutage(datastore, { from, to })) return;
     from = (await journal.readIncident(datastore)).outage;

@@ -1,5 +1,6 @@
 import type { Message } from '../../contract/message.ts';
 import { multiCacheKey, type Page } from '../../contract/page.ts';
+import { listServicesInRegion } from '../../contract/protected-caches.ts';
 import type { IncidentStore, Pager, Receipt, RecoveryObserver } from '../../ports.ts';
 import { getGroupedNote, getTrackedNote, leasesNoteKey, listGroups, parseLeasesNote } from '../earlier-notes.ts';
 import { getPageIncidents } from '../incidents.ts';
@@ -37,6 +38,9 @@ export const createPager = ({ store, render, ...parts }: PagerParts): Pager => {
       const { rejections } = await send(page, topics.page);
       return rejections.has(getPageIncidents(page).toOpen?.key ?? '') ? 'NotPaged' : undefined;
     },
+    awaitsServices: (cache) =>
+      Boolean(config.pager) &&
+      listServicesInRegion(config, settings.region).some(({ caches }) => caches.includes(cache)),
     resolve: async (page) => void (await send(page, topics.notifyPager)),
     test: (page) => topics.test(render(page)),
     retry: async (report) =>

@@ -9,6 +9,7 @@ import { reconcileFlag } from '../../publication/io/flag.ts';
 import { triggerReconcile } from '../../publication/io/trigger-reconcile.ts';
 import { queryReleases } from '../../state/io/query-releases.ts';
 import { createLock, getReconcileOwner } from '../../state/lock.ts';
+import { getHighestEpochParameter } from '../../state/published-parameter.ts';
 import { findObsoleteRequestOwner } from '../approval-request.ts';
 import { detectExternalDnsChange, listEditedParameters } from '../external-changes.ts';
 import { withCreationDelay } from '../first-publication.ts';
@@ -185,7 +186,11 @@ const sendPages = async (ports: ReconcilePorts, pass: Pass, appliedPass: Applied
   await cleanUpDeadRun(ports, pass, appliedPass);
   const { observation, assessment } = appliedPass;
   const isAvailable = assessment.health.availability.state === 'served';
-  findings?.checks.set(pass.name, { isAvailable, outage: observation.incident.outage });
+  findings?.checks.set(pass.name, {
+    isAvailable,
+    outage: observation.incident.outage,
+    published: getHighestEpochParameter(observation),
+  });
   const recovery = checkRecovery(appliedPass, outage.pagedTasks);
   if (recovery) findings?.remaining.set(pass.name, recovery);
   const publication = new Date(observation.readAt).toISOString();

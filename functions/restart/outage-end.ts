@@ -1,0 +1,55 @@
+import type { Outage } from '../contract/journal.ts';
+import type { Page } from '../contract/page.ts';
+import type { ListedService } from '../contract/protected-caches.ts';
+import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
+import type { Region } from '../contract/region.ts';
+import type { RestartRecord } from '../contract/restarts.ts';
+import { maxServiceWaitMs } from '../paging/awaiting-services.ts';
+import { listAwaitingIncidents } from '../paging/incidents.ts';
+import { usesCurrentEndpoint } from '../paging/lead/groups.ts';
+import { formatDuration, getTimestampAgeMs } from '../shared/time.ts';
+import { evaluateServiceState } from './service-state.ts';
+
+export interface ServiceWait {
+  readonly cache: string;
+  readonly region: Region;
+  readonly outage: Outage;
+  /** The cache's services in this Region. */
+  readonly services: readonly ListedService[];
+  readonly published: PublishedEndpoint | undefined;
+  readonly record: RestartRecord | undefined;
+  readonly now: Date;
+}
+
+/** Returns the pager message that resolves the incidents that awaited the services, once it is due. Pure. */
+export const planOutageEnd = ({
+  cache,
+  region,
+  outage,
+  services,
+  published,
+  record,
+  now,
+}: ServiceWait): Page | undefined => {
+  const haveRestarted = services.every(
+    (service) => published && usesCurrentEndpoint(evaluateServiceState(record, { service, published, now })),
+  );
+  const waitedMs = getTimestampAgeMs(outage.awaitingServices?.since ?? outage.since, now.getTime());
+  if (!haveRestarted && waitedMs < maxServiceWaitMs) return undefined;
+  return {
+    kind: 'over',
+    datastore: cache,
+    region,
+    clients: { state: 'unchecked' },
+    ...(haveRestarted
+      ? { headline: 'ECS services restarted', summary: `The listed ECS services in ${region} have the new endpoint.` }
+      : {
+          headline: 'check the ECS services',
+          summary: `After ${formatDuration(maxServiceWaitMs)}, the listed ECS services in ${region} are not known to have the new endpoint.`,
+          action: 'Check their deployments in ECS.',
+        }),
+    facts: [],
+    runbookSections: ['After a restart'],
+    resolvesKeys: listAwaitingIncidents(outage),
+  };
+};
