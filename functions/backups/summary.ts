@@ -22,6 +22,7 @@ export const formatRestoreSummary = ({
   degraded,
   findings,
   asked,
+  nextRuns,
 }: RestoreReport): string => {
   const unblockedText = findings?.some(isWarning)
     ? "a real run would start, but 'notes' begins with a warning"
@@ -35,5 +36,6 @@ export const formatRestoreSummary = ({
     yielded: `The restore test of ${cache} in ${region} ended early`,
     failed: `The run for ${cache} in ${region} failed`,
   }[outcome];
-  return degraded.length > 0 ? `${summary}; 'degraded' lists what did not work.` : `${summary}.`;
+  if (degraded.length > 0) return `${summary}; 'degraded' lists what did not work.`;
+  return nextRuns ? `${summary}; 'nextRuns' has the input for the next step.` : `${summary}.`;
 };

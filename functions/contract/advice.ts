@@ -47,6 +47,14 @@ interface Rating {
 export interface Reference<Kind extends keyof typeof printers = keyof typeof printers> {
   readonly kind: Kind;
   readonly value: string;
+  /** Set for a gdf command that was built from its arguments. A page derives the console's equivalent from them. */
+  readonly call?: GdfCall;
+}
+
+export interface GdfCall {
+  readonly verb: string;
+  readonly names: readonly string[];
+  readonly options: Readonly<Record<string, unknown>>;
 }
 
 /**

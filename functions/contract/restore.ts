@@ -272,6 +272,20 @@ export const RestoreReport = z.strictObject({
   codedNotes: CodedNotes,
   /** The findings of a dry run. Those that would make the restore fail are also listed as blockers in `obstacles`. */
   findings: z.array(RestoreFinding).optional(),
+  /**
+   * The runs that the page suggests next, each with its input for the console. Only present in the execution output,
+   * and absent if there are none.
+   */
+  nextRuns: z
+    .array(
+      z.object({
+        label: z.string(),
+        stateMachine: z.string(),
+        region: Region,
+        input: z.record(z.string(), z.unknown()),
+      }),
+    )
+    .optional(),
   measured: TestMeasurements.optional(),
   degraded: z.array(z.string()),
   openedAt: Instant,

@@ -6,6 +6,8 @@ export const withSummary = <Output extends { readonly reason: string }>(
   summary: string,
   output: Output,
 ): Output & { readonly summary: string } => {
-  const leadingMembers = Object.entries(output).filter(([member]) => ['outcome', 'verdict', 'reason'].includes(member));
+  const leadingMembers = Object.entries(output).filter(([member]) =>
+    ['outcome', 'verdict', 'reason', 'nextRuns'].includes(member),
+  );
   return { summary, ...Object.fromEntries(leadingMembers), ...output };
 };

@@ -85,7 +85,7 @@ const adviceByEnd: Readonly<Record<OutageEnd, { readonly action?: Advice; readon
   ReplicationWentOn: { action: notSimulatedAdvice, isExpected: true },
   Declined: { isExpected: true },
   SwitchedOff: {
-    action: advice`When you are ready to turn automation back on, run ${gdf('resume')}.`,
+    action: advice`When you are ready to turn automation back on, run ${gdfCommand('resume', [])}.`,
     isExpected: true,
   },
   LimitPassed: {

@@ -14,6 +14,7 @@ import { buildRestoreResultPage } from '../backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../backups/restore/restore-report.ts';
 import { formatRestoreSummary } from '../backups/summary.ts';
 import { hasMovedClients, startsEmpty } from '../backups/watch/cluster-record.ts';
+import { machineName, print } from '../contract/advice.ts';
 import { findBackedUpDatastore } from '../contract/backup-clusters.ts';
 import { isGdfDryRun } from '../contract/execution-name.ts';
 import { names } from '../contract/names.ts';
@@ -26,6 +27,7 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce, throwIfPageFailed } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
+import { composePage } from '../paging/pages/compose.ts';
 
 type HandlerPorts = Pick<BackupPorts, 'bus' | 'clock' | 'executions' | 'journal' | 'log' | 'objects' | 'pager'>;
 
@@ -57,18 +59,13 @@ export const closeRestore =
     if (report.measured?.isDataProven) await saveProof(ports, settings, report);
     const isPermanent = report.endpoint !== undefined || report.outcome === 'passed';
     const published = state.published?.record;
+    const page = buildRestoreResultPage(report, { execution: execution.id, error, config, published: state.published });
     const { failed } = await notifyAll(log, {
       // The parameter may be lost before `WatchCaches` has seen it.
       ...(published && { parameter: () => saveLastPublished(journal, published) }),
       people: async () => {
         if (restore.dryRun && isGdfDryRun(execution.name)) return;
         if (report.outcome === 'passed' || report.outcome === 'yielded') return;
-        const page = buildRestoreResultPage(report, {
-          execution: execution.id,
-          error,
-          config,
-          published: state.published,
-        });
         // Only a restore that published an endpoint is an outage update. A dry run must not cause the outage to be
         // paged again.
         if (report.endpoint === undefined)
@@ -93,7 +90,14 @@ export const closeRestore =
     });
     throwIfPageFailed(failed);
     await pager.resolveRecovered([{ cache, observe: () => getRestoreRecoveries(report, state) }]);
-    return withSummary(formatRestoreSummary(report), report);
+    const nextRuns = (composePage(page, config).requests ?? []).map(({ label, region, input }) => ({
+      label,
+      stateMachine: print(config, machineName(names.restore)),
+      region,
+      input,
+    }));
+    const output = { ...report, ...(nextRuns.length > 0 && { nextRuns }) };
+    return withSummary(formatRestoreSummary(output), output);
   };
 
 /**

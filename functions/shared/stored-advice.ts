@@ -1,4 +1,4 @@
-import { type Advice, aws, gdf, joinAdvice } from '../contract/advice.ts';
+import { type Advice, aws, type GdfCall, joinAdvice } from '../contract/advice.ts';
 import { gdfVerbs } from '../contract/gdf-verbs.ts';
 
 /** The only patterns for the orchestrator's own sentences. They read what a Region has stored or returned as text. */
@@ -18,9 +18,15 @@ export const parseStoredAdvice = (text: string): Advice =>
     text.split(commandPattern).map((piece, index) => {
       if (index % 2 === 0) return piece;
       const line = piece.replace(/^\w+ (--deployment \w+ )?/, '');
-      return piece.startsWith('aws') ? aws(line) : gdf(line);
+      return piece.startsWith('aws') ? aws(line) : { kind: 'gdf', value: line, call: parseGdfCall(line) };
     }),
   );
+
+const parseGdfCall = (line: string): GdfCall => {
+  const [[verb = '', ...names] = [], ...flags] = line.split(' --').map((words) => words.trim().split(' '));
+  const toField = (flag = '') => flag.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+  return { verb, names, options: Object.fromEntries(flags.map(([flag, value = true]) => [toField(flag), value])) };
+};
 
 /** Finds the member of a request that an older release has rejected as unknown. Pure. */
 export const findRejectedMember = (message: string): string | undefined =>

@@ -125,7 +125,7 @@ export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly Compl
       ...moves.map(formatKeyCounts),
       ...moves.filter(({ cache }) => mayHaveFixedHost(cache)).map(formatNewHost),
       ...(failbackCaches.length > 0 ? [advice`To see how to move them back with their data, run: ${dryRun}`] : []),
-      advice`Keys are not copied from the old clusters in ${localRegion}. To see whether they are still in use, run: ${gdf('cleanup --dry-run')}`,
+      advice`Keys are not copied from the old clusters in ${localRegion}. To see whether they are still in use, run: ${gdfCommand('cleanup', [], { dryRun: true })}`,
     ],
     opensIncident: true,
     resolvedBy: isHome ? 'cutover' : 'cleanup',

@@ -1,8 +1,8 @@
-import { type Advice, advice, gdf } from '../../contract/advice.ts';
+import { type Advice, advice } from '../../contract/advice.ts';
 import type { Config } from '../../contract/config.ts';
 import type { RemainingTask } from '../../contract/recovery.ts';
 import { buildCleanupCommand } from '../pages/cleanup-command.ts';
-import { gdfMoveCommand } from '../pages/gdf-command.ts';
+import { gdfCommand, gdfMoveCommand } from '../pages/gdf-command.ts';
 
 /**
  * Words the tasks that remain after a recovery, for pages and `gdf status`. Caches share one line for each kind of
@@ -21,8 +21,8 @@ export const describeRemainingTasks = (
       const cleanup = buildCleanupCommand(config, clusters, { dryRun: true });
       const move = gdfMoveCommand(names, { region, dryRun: true });
       return {
-        backup: advice`A scheduled backup has failed or is late. Check the data, and then take one: ${gdf(`backup ${names.join(' ')}`)}`,
-        configure: advice`A failback of ${names.join(', ')} needs restore settings for the home Region. To see them: ${gdf(names.length > 1 ? 'ready' : `ready ${names.join()}`)}`,
+        backup: advice`A scheduled backup has failed or is late. Check the data, and then take one: ${gdfCommand('backup', names)}`,
+        configure: advice`A failback of ${names.join(', ')} needs restore settings for the home Region. To see them: ${gdfCommand('ready', names.length > 1 ? [] : names)}`,
         freeId: advice`A failback needs a free cluster ID in the home Region. To check whether an old cluster can be deleted: ${cleanup}`,
         failback: advice`To preview a failback to the home Region: ${move}`,
         reverse: advice`The last failover was from ${region}. If that is the usual primary Region, preview a failback: ${move}`,

@@ -1,7 +1,7 @@
-import { type Advice, gdf } from '../../contract/advice.ts';
+import type { Advice } from '../../contract/advice.ts';
 import { type Cluster, listCacheClusters } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
-import { toGdfArguments } from './gdf-command.ts';
+import { gdfCommand } from './gdf-command.ts';
 
 /** Builds the `gdf cleanup` command that names these clusters. Pure. */
 export const buildCleanupCommand = (
@@ -10,7 +10,7 @@ export const buildCleanupCommand = (
   options: { readonly dryRun?: true } = {},
 ): Advice => {
   const ids = clusters.map((cluster) => formatClusterArgument(config, cluster));
-  return gdf(['cleanup', ...ids, ...toGdfArguments(options)].join(' '));
+  return gdfCommand('cleanup', ids, options);
 };
 
 /** Adds the Region if the ID alone would mean a cache, or a cluster in another Region too. */

@@ -1,17 +1,19 @@
-import { type Advice, gdf } from '../../contract/advice.ts';
+import type { Advice } from '../../contract/advice.ts';
 import type { PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import { shellQuote } from '../../shared/shell-quote.ts';
 
 type Input = Readonly<Record<string, unknown>>;
 
-/** Builds a gdf command line: `gdfCommand('approve', 'sessions', { region, decline: true })`. */
-export const gdfCommand = (command: string, name: string, options: Input = {}): Advice =>
-  gdf([command, shellQuote(name), ...toGdfArguments(options)].join(' '));
+/** Builds a gdf command line for one or more names: `gdfCommand('approve', 'sessions', { region, decline: true })`. */
+export const gdfCommand = (verb: string, name: string | readonly string[], options: Input = {}): Advice => {
+  const call = { verb, names: [name].flat(), options };
+  return { kind: 'gdf', value: [verb, ...call.names.map(shellQuote), ...toGdfArguments(options)].join(' '), call };
+};
 
 /** Builds a `gdf move` command line. Without names, it moves every cache. */
 export const gdfMoveCommand = (caches: readonly string[], options: Input & { readonly region: string }): Advice =>
-  gdf(['move', ...caches, ...toGdfArguments(options)].join(' '));
+  gdfCommand('move', caches, options);
 
 /** Converts options to gdf command-line arguments. */
 export const toGdfArguments = (options: Input): readonly string[] => Object.entries(options).flatMap(formatOption);

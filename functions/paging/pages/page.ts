@@ -18,6 +18,7 @@ import { getOwnerExecutionArn } from '../../state/lock.ts';
 import { getPageIncidents } from '../incidents.ts';
 import { type Caches, type ComposedPage, composePage } from './compose.ts';
 import { toGdfCommand } from './gdf-command.ts';
+import { describeConsoleSteps } from './without-gdf.ts';
 
 export type { Message, Page, PageCommand, PageKind, PageRequest };
 
@@ -56,7 +57,7 @@ const maxLines = 12;
 
 /** The parts of a body that differ by channel. */
 interface BodyParts {
-  readonly audience: Audience;
+  readonly audience: Audience & Caches;
   readonly commands: readonly (readonly Advice[])[];
   readonly links: readonly string[];
 }
@@ -76,6 +77,7 @@ const renderBody = (page: ComposedPage, { audience, commands, links }: BodyParts
     allFacts.slice(0, factCount),
     ...(page.requests ?? []).map(formatRequest),
     ...commands,
+    describeConsoleSteps(page, audience),
     factCount < allFacts.length ? ['More details:', ...allFacts.slice(factCount)] : [],
     [
       ...(page.execution === undefined ? [] : [`Execution: ${page.execution}`]),

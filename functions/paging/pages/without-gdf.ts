@@ -1,0 +1,121 @@
+import {
+  type Advice,
+  advice,
+  type GdfCall,
+  getAdviceParts,
+  machineName,
+  runbookSection,
+  switchName,
+} from '../../contract/advice.ts';
+import { names } from '../../contract/names.ts';
+import { listConfiguredCaches } from '../../contract/protected-caches.ts';
+import type { Caches, ComposedPage } from './compose.ts';
+
+/*
+ * The on-call engineer may have only a browser. A page's requests and commands come with their own alternative. For
+ * every other gdf command that it advises, this file gives the console's equivalent, or says that there is none.
+ */
+
+/** Returns the paragraph that follows a page's commands. Pure. */
+export const describeConsoleSteps = (page: ComposedPage, config: Caches): readonly Advice[] => {
+  const { line, action, facts, details = [], commands } = page;
+  const texts = [line, action, ...facts, ...details, ...commands.flatMap(({ gdf, command }) => (gdf ? [] : command))];
+  const references = texts.flatMap(getAdviceParts).flatMap((part) => (typeof part === 'string' ? [] : part));
+  const calls = new Map(references.flatMap(({ value, call }) => (call ? [[value, call] as const] : [])));
+  const steps = [
+    ...[...calls.values()].flatMap((call) => listSteps(call, { page, config })),
+    ...(references.some(({ kind, value }) => kind === 'gdf' && value.startsWith('status'))
+      ? checkState(page, config)
+      : []),
+  ];
+  return steps.length > 0 ? ['Without gdf:', ...steps] : [];
+};
+
+interface Context {
+  readonly page: ComposedPage;
+  readonly config: Caches;
+}
+
+const listSteps = ({ verb, names: caches, options }: GdfCall, { page, config }: Context): readonly Advice[] => {
+  const { region = page.region, ...input } = options;
+  const switchParameter = switchName(caches[0] ?? String(page.datastore));
+  const restore = (label: string, more: object) =>
+    formatRuns(label, { workflow: names.restore, region, inputs: caches.map((cache) => ({ cache, ...more })) });
+  switch (verb) {
+    case 'backup':
+      return formatRuns('To back up', { workflow: names.backup, inputs: caches.map((cache) => ({ cache, ...input })) });
+    case 'backups':
+      return restore(`To list the backups in ${page.region}`, { dryRun: true });
+    case 'restore':
+      if (input.fresh) return [advice`To restore the current data, follow ${moveSection}`];
+      return restore(input.test ? 'To test a restore' : input.dryRun ? 'For the dry run' : 'To restore', input);
+    case 'move':
+      return listMoveSteps(caches, { region, config });
+    case 'pause':
+      return [advice`To pause automation, set the parameter ${switchParameter} to off in each Region.`];
+    case 'resume':
+      return [advice`To resume automation, delete the parameter ${switchParameter} in each Region.`];
+    default:
+      return onlyGdf[verb] ?? [];
+  }
+};
+
+const moveSection = runbookSection('Without gdf');
+
+const onlyGdf: Readonly<Record<string, readonly string[]>> = {
+  cleanup: ['Only gdf can check that an old cluster is idle before it is deleted.'],
+  load: ["Only gdf can load a backup's keys into a running cache."],
+  ready: ['Only gdf can check the readiness of every Region.'],
+};
+
+const listMoveSteps = (
+  selected: readonly string[],
+  { region, config }: { readonly region: unknown; readonly config: Caches },
+): readonly Advice[] => {
+  const all = selected.length > 0 ? selected : listConfiguredCaches(config).map(([name]) => name);
+  const { members = [], caches = [] } = Object.groupBy(all, (name) =>
+    Object.hasOwn(config.datastores, name) ? 'members' : 'caches',
+  );
+  return [
+    ...(caches.length > 0 || members.length > 1 ? [advice`Before a move, read the steps: ${moveSection}`] : []),
+    ...formatRuns('To back up for the move', {
+      workflow: names.backup,
+      inputs: caches.map((cache) => ({ cache, fromPrimary: true })),
+    }),
+    ...formatRuns('To restore that backup without moving the clients yet', {
+      workflow: names.restore,
+      region,
+      inputs: caches.map((cache) => ({ cache, backup: 'BACKUP NAME', keepClients: true })),
+    }),
+    ...formatRuns('To preview the switchover', {
+      workflow: names.stateMachine,
+      region,
+      inputs: members.map((datastore) => ({ datastore, mode: 'switchover', dryRun: true })),
+    }),
+  ];
+};
+
+/** A page that reports an end or a dry run has just given the state. */
+const checkState = ({ kind, datastore = '', region }: ComposedPage, config: Caches): readonly Advice[] => {
+  if (kind === 'over' || kind === 'dryRun') return [];
+  const label = `Only gdf checks every Region. For the view from ${region}`;
+  if (Object.hasOwn(config.datastores, datastore))
+    return formatRuns(label, { workflow: names.stateMachine, region, inputs: [{ datastore, dryRun: true }] });
+  return Object.hasOwn({ ...config.backups }, datastore)
+    ? formatRuns(label, { workflow: names.restore, region, inputs: [{ cache: datastore, dryRun: true }] })
+    : ['Only gdf checks every cache and Region.'];
+};
+
+interface Runs {
+  readonly workflow: string;
+  readonly region?: unknown;
+  readonly inputs: readonly object[];
+}
+
+const formatRuns = (label: string, { workflow, region, inputs }: Runs): readonly Advice[] =>
+  inputs.length === 0
+    ? []
+    : [
+        advice`${label}, start "${machineName(workflow)}" in ${String(region ?? 'the Region that clients use')} with${inputs.length > 1 ? ' each line' : ''}:`,
+        ...inputs.map((input) => JSON.stringify(input)),
+      ];
