@@ -30,12 +30,13 @@ export const renderPage = (draft: Page, audience: Audience & Caches): Message =>
   const prefix = kind === 'question' ? subjectPrefixes[kind] : `${subjectPrefixes[kind]}:`;
   const subject = `${prefix} ${formatResource(page)}${outageSuffix}${headline === undefined ? '' : `: ${headline}`}`;
   const links = listConsoleLinks(page);
+  const parts = { audience, consoleSteps: describeConsoleSteps(page, audience, draft.action) };
   return {
     subject: subject.replace(/[^\x20-\x7e]+/g, ' ').slice(0, 100),
-    body: renderBody(page, { audience, commands: commands.map((entry) => formatCommand(entry, audience)), links }),
+    body: renderBody(page, { ...parts, commands: commands.map((entry) => formatCommand(entry, audience)), links }),
     chat: {
       body: renderBody(page, {
-        audience,
+        ...parts,
         commands: commands.map((entry) => formatChatCommand(entry, audience)),
         links: [],
       }),
@@ -57,8 +58,9 @@ const maxLines = 12;
 
 /** The parts of a body that differ by channel. */
 interface BodyParts {
-  readonly audience: Audience & Caches;
+  readonly audience: Audience;
   readonly commands: readonly (readonly Advice[])[];
+  readonly consoleSteps: readonly Advice[];
   readonly links: readonly string[];
 }
 
@@ -66,7 +68,7 @@ interface BodyParts {
  * The body states who can write, then what to do, then the details. Reasons and causes come from users and other
  * services, so each line is sanitised to a single line without control characters.
  */
-const renderBody = (page: ComposedPage, { audience, commands, links }: BodyParts): string => {
+const renderBody = (page: ComposedPage, { audience, commands, consoleSteps, links }: BodyParts): string => {
   const { facts, details = [] } = page;
   const allFacts = [...facts, ...details];
   const openingLines = [page.line, ...page.denial, page.action];
@@ -77,7 +79,7 @@ const renderBody = (page: ComposedPage, { audience, commands, links }: BodyParts
     allFacts.slice(0, factCount),
     ...(page.requests ?? []).map(formatRequest),
     ...commands,
-    describeConsoleSteps(page, audience),
+    consoleSteps,
     factCount < allFacts.length ? ['More details:', ...allFacts.slice(factCount)] : [],
     [
       ...(page.execution === undefined ? [] : [`Execution: ${page.execution}`]),

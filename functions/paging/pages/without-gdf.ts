@@ -4,6 +4,7 @@ import {
   type GdfCall,
   getAdviceParts,
   machineName,
+  type Reference,
   runbookSection,
   switchName,
 } from '../../contract/advice.ts';
@@ -16,20 +17,22 @@ import type { Caches, ComposedPage } from './compose.ts';
  * every other gdf command that it advises, this file gives the console's equivalent, or says that there is none.
  */
 
-/** Returns the paragraph that follows a page's commands. Pure. */
-export const describeConsoleSteps = (page: ComposedPage, config: Caches): readonly Advice[] => {
+/** Returns the paragraph that follows a page's commands. `task` is the step that its sender asks for. Pure. */
+export const describeConsoleSteps = (page: ComposedPage, config: Caches, task: Advice = ''): readonly Advice[] => {
   const { line, action, facts, details = [], commands } = page;
   const texts = [line, action, ...facts, ...details, ...commands.flatMap(({ gdf, command }) => (gdf ? [] : command))];
-  const references = texts.flatMap(getAdviceParts).flatMap((part) => (typeof part === 'string' ? [] : part));
-  const calls = new Map(references.flatMap(({ value, call }) => (call ? [[value, call] as const] : [])));
+  const calls = new Map(texts.flatMap(listGdfCommands).map(({ value, call }) => [value, call]));
+  // Nearly every page mentions `gdf status` in passing.
+  const asksForStatus = page.kind !== 'over' && listGdfCommands(task).some(({ value }) => value.startsWith('status'));
   const steps = [
-    ...[...calls.values()].flatMap((call) => listSteps(call, { page, config })),
-    ...(references.some(({ kind, value }) => kind === 'gdf' && value.startsWith('status'))
-      ? checkState(page, config)
-      : []),
+    ...(asksForStatus ? listStatusSteps(page, config) : []),
+    ...[...calls.values()].flatMap((call) => (call ? listSteps(call, { page, config }) : [])),
   ];
   return steps.length > 0 ? ['Without gdf:', ...steps] : [];
 };
+
+const listGdfCommands = (text: Advice): readonly Reference[] =>
+  getAdviceParts(text).flatMap((part) => (typeof part !== 'string' && part.kind === 'gdf' ? part : []));
 
 interface Context {
   readonly page: ComposedPage;
@@ -45,7 +48,7 @@ const listSteps = ({ verb, names: caches, options }: GdfCall, { page, config }: 
     case 'backup':
       return formatRuns('To back up', { workflow: names.backup, inputs: caches.map((cache) => ({ cache, ...input })) });
     case 'backups':
-      return restore(`To list the backups in ${page.region}`, { dryRun: true });
+      return restore("To list one Region's backups", { dryRun: true });
     case 'restore':
       if (input.fresh) return [advice`To restore the current data, follow ${moveSection}`];
       return restore(input.test ? 'To test a restore' : input.dryRun ? 'For the dry run' : 'To restore', input);
@@ -95,10 +98,8 @@ const listMoveSteps = (
   ];
 };
 
-/** A page that reports an end or a dry run has just given the state. */
-const checkState = ({ kind, datastore = '', region }: ComposedPage, config: Caches): readonly Advice[] => {
-  if (kind === 'over' || kind === 'dryRun') return [];
-  const label = `Only gdf checks every Region. For the view from ${region}`;
+const listStatusSteps = ({ datastore = '', region }: ComposedPage, config: Caches): readonly Advice[] => {
+  const label = 'Only gdf checks from every Region. To check from one';
   if (Object.hasOwn(config.datastores, datastore))
     return formatRuns(label, { workflow: names.stateMachine, region, inputs: [{ datastore, dryRun: true }] });
   return Object.hasOwn({ ...config.backups }, datastore)

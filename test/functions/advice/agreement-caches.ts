@@ -213,7 +213,7 @@ const portsIn = (stage: Stage, localRegion: string): WatchPorts => {
     objects: { list: async () => (stage.world.lacks === 'a backup' ? [] : timeOut()) },
     log: { info: () => {}, warn: () => {} },
     secrets: { credentials: async () => undefined },
-    pager: { page, resolve: page },
+    pager: { page, resolve: page, awaitsServices: () => false },
     journal: stage.journalIn(localRegion),
     restores: restoresIn(stage, localRegion),
     records: { read: timeOut },

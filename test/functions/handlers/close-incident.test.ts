@@ -26,6 +26,8 @@ test('CloseIncident sends a page, sends an event, writes a record and releases t
     'journal.release',
     // Checks whether a request for approval is open, from a run that lost its claim to this run.
     'journal.readIncident',
+    // The summary points to that request.
+    'journal.readIncident',
   ]);
   expect(it.pages).toMatchObject([{ subject: 'HELD, nothing changed: sessions in us-west-2' }]);
   const { summary, ...result } = outcome;

@@ -1,15 +1,16 @@
 import { expect, test } from '@jest/globals';
 import { buildDeleteCommand, describeDeletion } from '../../../functions/backups/deletion.ts';
 import { describeFailedCluster } from '../../../functions/backups/restore/evaluate-restored.ts';
-import { advice, formatAwsCommand, gdf, print } from '../../../functions/contract/advice.ts';
+import { advice, formatAwsCommand, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { findRejectedMember, parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
 
 const staging = { account: '', name: 'staging' };
 const inTerminal = { ...staging, awsFlags: ' --profile ops', terminal: { program: 'npx gdf', flags: ' --sandbox' } };
 
 test.each([unnamedDeployment, staging])('the commands of a finding that %j stored are read back', (deployment) => {
-  const todo = advice`Delete it (${buildDeleteCommand({ region: 'us-west-2', id: 'c', kind: undefined })}). Then run: ${gdf('restore c --test')}`;
+  const todo = advice`Delete it (${buildDeleteCommand({ region: 'us-west-2', id: 'c', kind: undefined })}). Then run: ${gdfCommand('restore', 'c', { test: true, clusterId: 'c-b' })}`;
   expect(parseStoredAdvice(print(deployment, todo))).toEqual(todo);
 });
 
