@@ -18,9 +18,11 @@ interface RequestContext extends Pick<Config, 'approveInConsole'> {
 /** Points to another run's approval request. It omits the id, because the approver must read that request's page. */
 export const describeOpenRequest = (
   { run }: RunState,
-  { incident: { approval: request, claim: lock }, approveInConsole, now }: RequestContext,
+  { incident: { approval: request, claim: lock, outage }, approveInConsole, now }: RequestContext,
 ): Advice | undefined => {
   if (!isOpenRequest(request, now) || request.owner === run.execution.id) return undefined;
+  // The end-of-outage page has said to ignore the request.
+  if ((outage?.servedSince ?? '') > request.askedAt) return undefined;
   // A manual run borrows the waiting run's lock.
   if (!lock?.yielding && lock?.owner !== run.execution.id) return undefined;
   const means = approveInConsole ? advice`start "${machineName(names.approval)}" with a line` : 'use a command';

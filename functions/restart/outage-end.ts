@@ -14,6 +14,8 @@ export interface ServiceWait {
   readonly cache: string;
   readonly region: Region;
   readonly outage: Outage;
+  /** The time of the cutover's page. */
+  readonly since: string;
   /** The cache's services in this Region. */
   readonly services: readonly ListedService[];
   readonly published: PublishedEndpoint | undefined;
@@ -26,6 +28,7 @@ export const planOutageEnd = ({
   cache,
   region,
   outage,
+  since,
   services,
   published,
   record,
@@ -34,7 +37,7 @@ export const planOutageEnd = ({
   const haveRestarted = services.every(
     (service) => published && usesCurrentEndpoint(evaluateServiceState(record, { service, published, now })),
   );
-  const waitedMs = getTimestampAgeMs(outage.awaitingServices?.since ?? outage.since, now.getTime());
+  const waitedMs = getTimestampAgeMs(since, now.getTime());
   if (!haveRestarted && waitedMs < maxServiceWaitMs) return undefined;
   return {
     kind: 'over',

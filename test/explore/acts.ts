@@ -150,7 +150,13 @@ export const acts: readonly Act[] = [
   ),
   person(4, 'promote-in-console', '@ is promoted in the console', ({ people }, region) => people.promote(region)),
   person(4, 'start-run', 'a run is started in @', ({ people }, region) => people.start(region)),
-  person(2, 'start-offered-run', 'a run is started in @ with the request of its last page', startOffered),
+  person(
+    2,
+    'start-offered-run',
+    'a run is started in @ with the request of its last page',
+    startOffered({ reason: 'as told', requestedBy: 'ada' }),
+  ),
+  person(1, 'paste-offered-run', 'the request of the last page of @ is pasted without an edit', startOffered({})),
   person(5, 'start-switchover', 'a switchover to @ is started', ({ people }, region) =>
     people.start(region, { mode: 'switchover' }),
   ),

@@ -4,6 +4,7 @@ import { noTasksDetail } from '../../functions/restart/service-state.ts';
 import { difference, east, event, incident, page, ran, type StoryOverrides, stated, story, west } from './a-story.ts';
 import { idleIsReported } from './rules/idle-is-reported.ts';
 import { missingPathIsReported } from './rules/missing-path-is-reported.ts';
+import { outageAwaitsServices } from './rules/outage-awaits-services.ts';
 import { servicesFollow } from './rules/services-follow.ts';
 import { splitIsReported, withSplits } from './rules/split-is-reported.ts';
 import type { ServiceSnapshot } from './services.ts';
@@ -157,4 +158,13 @@ test.each([
     return story({ events: [], alerts, looks: story({}).looks.map((look) => ({ ...look, services })) });
   });
   expect(splitIsReported(withSplits(stories))).toHaveLength(count);
+});
+
+const failedOver = { ...until(25, { hosts: ['old'], rollout: 'running' }), pages: [page(5, 'failedOver')] };
+test.each<[string, StoryOverrides, number]>([
+  ['is resolved by the failover', { ...failedOver, alerts: incident(2, 5) }, 1],
+  ['is resolved after 15 minutes', { ...failedOver, alerts: incident(2, 20.5) }, 0],
+  ['is resolved once a task has the new host', { ...failedOver, ...until(25, rolling), alerts: incident(2, 8) }, 0],
+])("an outage's incident that %s", (_, overrides, findings) => {
+  expect(outageAwaitsServices(story(overrides))).toHaveLength(findings);
 });

@@ -35,6 +35,7 @@ import { newHostIsReported } from './rules/new-host-is-reported.ts';
 import { noFalseIncidents } from './rules/no-false-incidents.ts';
 import { noSilence } from './rules/no-silence.ts';
 import { oldClusterIncidentIsTrue } from './rules/old-cluster-incident-is-true.ts';
+import { outageAwaitsServices } from './rules/outage-awaits-services.ts';
 import { pagerCatchesUp } from './rules/pager-catches-up.ts';
 import { proofComesFirst } from './rules/proof-comes-first.ts';
 import { readyMeansReady } from './rules/ready-means-ready.ts';
@@ -152,6 +153,7 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[], R
   ['the pager catches up', pagerCatchesUp, 'truth'],
   ['clients follow', clientsFollow, 'service'],
   ['services follow', servicesFollow, 'truth'],
+  ['an outage awaits the services', outageAwaitsServices, 'service'],
   ['idle is told', idleIsReported, 'truth'],
   ['loss is told', lossIsReported, 'invariant'],
   ['the new host is reported', newHostIsReported, 'truth'],

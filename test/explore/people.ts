@@ -21,10 +21,14 @@ export const startAndApprove = async (
   if (isAsked()) await stage.people.approve(region, 'bob');
 };
 
-/** Starts the run that a Region's pages last offered, or a run without options if they offered none. */
-export const startOffered = async (stage: Stage, region: string, { pages }: ActTools): Promise<void> => {
-  const offered = pages.filter((page) => page.region === region).flatMap((page) => runsIn(page) ?? []);
-  const { input, ...last } = offered.at(-1) ?? { region, input: {} };
-  const filledIn = 'override' in input && { reason: 'as told', requestedBy: 'ada' };
-  await stage.people.start(last.region, { ...input, ...filledIn });
-};
+/**
+ * Starts the run that a Region's pages last offered, or a run without options if they offered none. `edits` replace the
+ * placeholders of an override.
+ */
+export const startOffered =
+  (edits: object) =>
+  async (stage: Stage, region: string, { pages }: ActTools): Promise<void> => {
+    const offered = pages.filter((page) => page.region === region).flatMap((page) => runsIn(page) ?? []);
+    const { input, ...last } = offered.at(-1) ?? { region, input: {} };
+    await stage.people.start(last.region, { ...input, ...('override' in input && edits) });
+  };

@@ -17,7 +17,7 @@ export const endOutages = async (
   checks: PassReport['checks'],
 ): Promise<void> => {
   const waits = [...checks].flatMap(([cache, { outage, published }]) =>
-    outage?.awaitingServices ? { cache, outage, published } : [],
+    outage?.awaitingServices ? { cache, outage, since: outage.awaitingServices.since, published } : [],
   );
   if (waits.length === 0) return;
   const record = valueOrUndefined(await attemptOrUnknown(restartJournal.read))?.note;
