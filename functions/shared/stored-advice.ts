@@ -23,9 +23,11 @@ export const parseStoredAdvice = (text: string): Advice =>
   );
 
 const parseGdfCall = (line: string): GdfCall => {
-  const [[verb = '', ...names] = [], ...flags] = line.split(' --').map((words) => words.trim().split(' '));
-  const toField = (flag = '') => flag.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
-  return { verb, names, options: Object.fromEntries(flags.map(([flag, value = true]) => [toField(flag), value])) };
+  const [command, ...flags] = line.trim().split(' --');
+  const [verb, ...names] = String(command).split(' ');
+  const toField = (flag: unknown) => String(flag).replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+  const options = flags.map((words) => words.split(' ')).map(([flag, value = true]) => [toField(flag), value]);
+  return { verb: String(verb), names, options: Object.fromEntries(options) };
 };
 
 /** Finds the member of a request that an older release has rejected as unknown. Pure. */

@@ -23,6 +23,13 @@ const summariseGameDay = (report: Partial<GameDayReport>): string =>
 
 test.each([
   [
+    summariseRestore({
+      outcome: 'held',
+      nextRuns: [{ label: 'To move', stateMachine: 'restore', region: west, input: {} }],
+    }),
+    "The run stopped without moving the clients of catalog; 'nextRuns' has the input for the next step.",
+  ],
+  [
     summariseRun({}, publishing({ primary: 'a.example' })),
     'sessions at a.example:6379, but writes may have been lost.',
   ],

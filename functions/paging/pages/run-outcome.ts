@@ -6,7 +6,6 @@ import {
   acknowledgedName,
   advice,
   aws,
-  gdf,
   joinAdvice,
   quoted,
   withStatement,
@@ -136,7 +135,12 @@ const buildStoppedOpening = ({ outcome, state, availability, openRequest }: Outc
   return {
     clients: availability,
     refusal: findWriteErrorCode(state.assessment?.evidence),
-    action: openRequest ? joinAdvice([openRequest, nextStep ?? []].flat(), ' ') : nextStep,
+    action: openRequest
+      ? joinAdvice(
+          [openRequest, nextStep].filter((text) => text !== undefined),
+          ' ',
+        )
+      : nextStep,
     move: isDryRun || requests.length > 0 ? getPromotionMove('offered', state.assessment?.evidence) : undefined,
     requests,
     ...((step.code === 'Nothing' || step.code === 'SeeStatus') && { opensIncident: false }),
@@ -176,11 +180,11 @@ const getCompletedMove = ({ outcome, state, cooldownSeconds = 0 }: OutcomePageIn
 
 const getRemainingTask = ({ outcome, degraded }: Outcome, { assessment }: RunState): Advice | undefined => {
   if (degraded.length > 0) return 'Review the steps that this run did not complete, listed below.';
-  // In a network partition, the old primary Region may never learn of the failover, so this page is the only warning.
+  // In a network partition, the old primary Region may never learn of the failover, and only a witness could tell.
   return outcome === 'lossy' && assessment && mayBePartition(assessment.evidence)
     ? withStatement(
         'StrayWrites',
-        advice`Run \`${gdf('status')}\` to check whether the old primary is still accepting writes. If it is, keep writers away from it.`,
+        'Check whether applications still write to the old primary: look at its SetTypeCmds metric in the ElastiCache console. If they do, move their traffic to the new primary.',
       )
     : undefined;
 };

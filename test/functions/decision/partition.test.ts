@@ -33,7 +33,10 @@ test.each([
   [{ reason: 'stopped the writers', requestedBy: 'ada' }, ['TooFewConfirmations']],
   [{}, ['TooFewConfirmations']],
 ])('in a partition, an override with %j waives %j', (fields, waived) => {
-  const observation = primaryLost({ clientAlarms: [], witness: new Map([[east, answered(witnessAnswer({ api: 'alive' }))]]) });
+  const observation = primaryLost({
+    clientAlarms: [],
+    witness: new Map([[east, answered(witnessAnswer({ api: 'alive' }))]]),
+  });
   const context = { trigger: 'manual', override: ['TooFewConfirmations' as const], ...fields } as const;
   expect(assessEvidence(observation, { ...context, override: [...context.override] }).override).toEqual(waived);
 });

@@ -248,3 +248,13 @@ test('a switchover does not leave an outage behind, even if Reconcile mistook it
   expect(it.pages).toHaveLength(1);
   expect(incidentOf(it)?.outage).toBeUndefined();
 });
+
+test('a held run points to the open approval request first, in its output and its page', async () => {
+  const it = stage();
+  const state = holding(it, aRun({ trigger: 'manual' }), held);
+  const terms = proposePromotion('sessions', assessmentOf());
+  const approval = buildApprovalRequest(terms, { owner: arnOf('waiting'), now: new Date(now), seconds: 900 });
+  setIncident(it.ports.journal.incidents, { approval });
+  expect((await close(it, state)).summary).toMatch(/^An approval request is open until 12:15:00 UTC\./);
+  expect(it.pages[0]?.body.split('\n')[1]).toMatch(/^An approval request is open/);
+});
