@@ -346,6 +346,8 @@ export const ReconcileMemory = z.object({
    * in DNS.
    */
   successor: Successor.optional().catch(undefined),
+  /** The other Regions that may act as a primary. See reconcile/two-primaries.ts. Absent up to release 0.8.0. */
+  undemoted: z.array(Region).optional().catch(undefined),
   /**
    * The last time that each other Region reported that it derives cutover epochs from the clock, as a Unix timestamp in
    * milliseconds. See state/releases.ts.

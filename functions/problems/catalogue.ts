@@ -135,6 +135,16 @@ export const differences = {
     // Every old primary briefly keeps accepting writes.
     afterMs: minuteMs,
   },
+  TwoPrimaries: {
+    summary: 'both the old and the new primary may be accepting writes',
+    action:
+      'Writes to the old primary will be lost. Check its SetTypeCmds metric. If applications still write there, move their traffic to the new primary before you stop them.',
+    dataLossFollowUp:
+      'If applications wrote to both Regions, notify the data owners: the current primary has only the writes that it accepted itself.',
+    blocksFailover: true,
+    // A Region that recovers may respond to the witness first.
+    afterMs: transientMs,
+  },
   OldClusterInUse: {
     summary: 'applications are still writing to a cluster that a restore has replaced',
     action: 'Give those applications the host of the active cluster, or stop them.',

@@ -13,6 +13,7 @@ import type { Observation } from '../state/observation.ts';
 import { getLocalParameter, updateKnownHosts } from '../state/published-parameter.ts';
 import { getReportedPrimary } from '../state/roles.ts';
 import type { FailureStreak, PagedPass, PlannedPass } from './pass.ts';
+import { listUndemotedRegions } from './two-primaries.ts';
 
 /** Returns the state that the next pass needs from this one, except for the differences. */
 export const buildPassState = (pass: PagedPass): ReconcileMemory => {
@@ -30,6 +31,7 @@ export const buildPassState = (pass: PagedPass): ReconcileMemory => {
   return {
     datastore: observation.name,
     ...updateRoleState(state, observation),
+    undemoted: listUndemotedRegions(pass),
     knownHosts: updateKnownHosts([...new Set([...(state?.knownHosts ?? []), ...getSuccessorHost(pass)])], observation),
     ...(observation.reported?.length && { reported: observation.reported }),
     ...(observation.hasPublishedTls && { hasPublishedTls: true }),

@@ -1,6 +1,7 @@
 import { buildFactsFromEvidence } from '../advice/facts-from-evidence.ts';
 import { findFailoverAlternative } from '../advice/next-step.ts';
 import { describeStepIfAny } from '../advice/step-text.ts';
+import type { Region } from '../contract/region.ts';
 import { decide } from '../decision/decide.ts';
 import { describeRevertedPromotion, getLatestIntent, isPromotionReverted } from '../decision/promoted.ts';
 import { hasWritableNode } from '../decision/replication.ts';
@@ -29,6 +30,7 @@ import { getHighestEpochParameter, getLocalParameter } from '../state/published-
 import { detectOutOfSyncRegions } from './out-of-sync.ts';
 import type { Causes, PlannedPass } from './pass.ts';
 import { findPrimaryToQuery } from './primary-report.ts';
+import { detectTwoPrimaries } from './two-primaries.ts';
 import { describeAutomationOff, listResumeCommands } from './unresolved.ts';
 import { detectNotDemoted, detectPendingPromotion } from './writes-at-risk.ts';
 
@@ -39,18 +41,21 @@ interface PassResult {
   readonly primaryKeyProblem?: Problem | undefined;
   /** The problems in Regions that are out of sync with this one. */
   readonly blockers?: Causes['blockers'];
+  /** The replaced Regions that the witness has reached. */
+  readonly witnessed?: readonly Region[];
   readonly now: Date;
 }
 
 /** Lists every problem that a pass detects, most urgent first. */
 export const listPassProblems = (
   pass: PlannedPass,
-  { unresolved, primaryKeyProblem, blockers, now }: PassResult,
+  { unresolved, primaryKeyProblem, blockers, witnessed, now }: PassResult,
 ): readonly Problem[] =>
   [
     detectRevertedPromotion(pass),
     unresolved,
     detectNotDemoted(pass),
+    ...detectTwoPrimaries(pass, witnessed),
     detectPendingPromotion(pass),
     primaryKeyProblem,
     detectOverdueRun(pass, now),

@@ -103,5 +103,6 @@ const isReportedSecondary = (observation: Observation, region: Region): boolean 
   return getSelfReportedRole(observation, region) === 'SECONDARY' && !mayBeAhead;
 };
 
-const getSelfReportedRole = ({ groups, datastore }: Observation, region: Region): string | undefined =>
+/** Returns the role that a Region's own API reports for it. */
+export const getSelfReportedRole = ({ groups, datastore }: Observation, region: Region): string | undefined =>
   findLocalMember(valueOrUndefined(groups.get(region)), { localRegion: region, datastore })?.role;

@@ -167,4 +167,4 @@ export const canAllWrite = (status: Status): boolean =>
 /** If two clusters accept writes, the writes to one of them will be lost. */
 export const hasSecondWriter = (status: Status): boolean =>
   listSelfReportedPrimaries(status).length > 1 ||
-  listOpenProblems(status).some(({ reason }) => reason === 'NotDemoted');
+  listOpenProblems(status).some(({ reason }) => ['NotDemoted', 'TwoPrimaries'].includes(toProblemName(reason)));

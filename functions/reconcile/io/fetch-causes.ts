@@ -1,11 +1,14 @@
 import { isFailedPrimary, listRespondingStandbys } from '../../advice/responding-standby.ts';
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { FailoverBlocker, GameDayPause } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
+import { readByRegion } from '../../state/io/by-region.ts';
 import { listOutOfSyncRegions } from '../out-of-sync.ts';
-import type { Causes, PlannedPass, ReconcilePorts } from '../pass.ts';
+import type { Causes, Pass, PlannedPass, ReconcilePorts } from '../pass.ts';
 import { findPrimaryToQuery, withPrimaryReport } from '../primary-report.ts';
 import { listFailbackTargets } from '../remaining.ts';
+import { listRegionsToWitness } from '../two-primaries.ts';
 
 type FunctionPorts = Pick<ReconcilePorts, 'functions'>;
 
@@ -27,6 +30,19 @@ export const fetchPrimaryReport = async ({ functions }: FunctionPorts, pass: Pla
   if (primary === undefined) return pass;
   const response = await attemptOrUnknown(() => functions.getLastWriteAgeMs(primary, pass.observation.name));
   return { ...pass, assessment: withPrimaryReport(pass, { primary, ageMs: valueOrUndefined(response) }) };
+};
+
+/** Returns the replaced Regions that respond to the witness although this primary cannot reach them. Never rejects. */
+export const fetchWitnessedRegions = async (
+  { functions }: FunctionPorts,
+  { settings, datastore }: Pass,
+  plannedPass: PlannedPass,
+): Promise<Region[]> => {
+  const regions = settings.config.witness === undefined ? [] : listRegionsToWitness(plannedPass);
+  const responses = await readByRegion(regions, (region) =>
+    attemptOrUnknown(() => functions.witness({ region, replicationGroupId: getReplicationGroupId(datastore, region) })),
+  );
+  return regions.filter((region) => valueOrUndefined(responses.get(region))?.api === 'alive');
 };
 
 /** Only the Region that runs a game day has the pause in its journal. */

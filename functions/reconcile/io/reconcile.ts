@@ -25,7 +25,7 @@ import { toAutomationOffProblem, toFailureProblem, toHoldProblem, toNoticeProble
 import { announceSuccessor, syncAnnouncement } from './announce.ts';
 import { applyAction } from './apply.ts';
 import { awaitPromotion, awaitReplacedRegion, awaitSuccessor } from './await-regions.ts';
-import { fetchCauses, fetchPrimaryReport } from './fetch-causes.ts';
+import { fetchCauses, fetchPrimaryReport, fetchWitnessedRegions } from './fetch-causes.ts';
 import { logPageFailure, pageCompletedPromotion, pageOutage } from './page-outage.ts';
 import { pageAdoption, pageKeyLoss, pageProblems } from './page-problems.ts';
 
@@ -63,16 +63,18 @@ const applyPlan = async (ports: ReconcilePorts, pass: Pass, plannedPass: Planned
   const retrigger = await startRunIfDown(ports, plannedPass);
   // The report is only for pages, so it is fetched after the action has been applied and any due run has started.
   const reportedPass = await fetchPrimaryReport(ports, plannedPass);
-  const [{ unresolved, ...updatedPass }, primaryKeyProblem, releases, causes] = await Promise.all([
+  const [{ unresolved, ...updatedPass }, primaryKeyProblem, releases, causes, witnessed] = await Promise.all([
     reconcileDns(ports, pass, { ...reportedPass, unresolved: remainingProblem }),
     syncAnnouncement(ports, plannedPass),
     queryReleases(ports.functions.usesClockEpochs, { ...observation, known: state, now: observation.readAt }),
     fetchCauses(ports, plannedPass),
+    fetchWitnessedRegions(ports, pass, plannedPass),
   ]);
   const problems = listPassProblems(reportedPass, {
     unresolved,
     primaryKeyProblem,
     blockers: causes.blockers,
+    witnessed,
     now: ports.clock.now(),
   });
   return {

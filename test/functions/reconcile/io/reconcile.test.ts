@@ -63,6 +63,7 @@ test('without an outage, Reconcile changes nothing, does not send a page, and re
     obstacles: [{ reason: 'PromotionUntried', detail: expect.any(String) }],
     sawItselfSecondary: true,
     secondaryAtEpoch: { counter: 1, region: east },
+    undemoted: [east],
     datingSeenAt: { [east]: now },
     knownHosts: [endpointOf(east)],
     attempts: 0,
