@@ -26,6 +26,11 @@ export const foundInIncidents: readonly {
     sequence: story(chapter(6, at(0, 'cache-hangs', 6), at(5, 'pager-rejects-resolutions', 5)), secondOutage),
   },
   {
+    fault: 'A standby is promoted during a partition, and no incident opens although both Regions accept writes.',
+    world: { shape: 'default', profile: 'economy' },
+    sequence: { ...story(chapter(12, at(0, 'partition'), at(1, 'promote-in-console', 0, 1))), dns: 'none' },
+  },
+  {
     fault: 'An approval request that the pager topic rejects is not sent again.',
     world: { shape: 'default', profile: 'economy' },
     sequence: story(chapter(13, at(0, 'cache-hangs', 12), at(0, 'pager-rejects', 5, 1))),

@@ -45,6 +45,7 @@ import { staleSecretIsNoOutage } from './rules/stale-secret-is-no-outage.ts';
 import { statusIsTrue } from './rules/status-is-true.ts';
 import { staysInDeployment } from './rules/stays-in-deployment.ts';
 import { strayWritesAreReported } from './rules/stray-writes-are-reported.ts';
+import { twoPrimariesArePaged, twoPrimariesIncidentIsTrue } from './rules/two-primaries-are-paged.ts';
 import { worseOutageIsPaged } from './rules/worse-outage-is-paged.ts';
 import { type Finding, formatStoryTime, isForgotten, MINUTE_MS, type SeenPage, type Story } from './story.ts';
 
@@ -157,6 +158,8 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[], R
   ['the new host is reported', newHostIsReported, 'truth'],
   ['stray writes are reported', strayWritesAreReported, 'service'],
   ["the old cluster's incident", oldClusterIncidentIsTrue, 'truth'],
+  ['two primaries are paged', twoPrimariesArePaged, 'service'],
+  ['the incident of two primaries', twoPrimariesIncidentIsTrue, 'truth'],
   ['asked', survivorActs, 'service'],
   ['left asleep', noFalseIncidents, 'service'],
   ['a stale secret is no outage', staleSecretIsNoOutage, 'service'],

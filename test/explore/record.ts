@@ -156,7 +156,7 @@ const recordClients = (stage: Stage, { story, wires }: News, writers: Writers): 
     repairFalseEpoch(stage, story, [clients, ...applications]);
     for (const each of applications) each.look(writers);
     const snapshot = snapshotOf(stage, { story, applications, ...clients.look() });
-    story.looks.push(snapshot);
+    story.looks.push({ ...snapshot, cuts: listCuts(stage, wires) });
     ledger.follow(snapshot.cluster, now());
     const isWriting = !story.isCache || writers.stoppedAt === undefined;
     if (isWriting) for (const each of applications) writeFromApplications(stage, story, each);
@@ -173,6 +173,19 @@ const recordClients = (stage: Stage, { story, wires }: News, writers: Writers): 
   };
   const copy = (): Story => copyOf({ ...story, lost: ledger.lost });
   return { stage, story, stop, copy, inUse: () => clients.look().inUse?.region ?? stage.primary };
+};
+
+const listCuts = ({ regions, config: { witness } }: Stage, { network }: Wires): NonNullable<Snapshot['cuts']> => {
+  const responds = (a: string, b: string): boolean => network.reaches(a, b, 'api') && network.reaches(b, a, 'api');
+  return regions.flatMap((from) =>
+    regions
+      .filter((to) => to !== from && !responds(from, to))
+      .map((to) => ({
+        from,
+        to,
+        isWitnessed: witness !== undefined && responds(from, witness) && responds(witness, to),
+      })),
+  );
 };
 
 const copyOf = (story: Story): Story => ({

@@ -138,6 +138,8 @@ export interface Snapshot {
   readonly astray: readonly Follower[];
   /** There is a network partition between two live Regions, so whether a client can write depends on its location. */
   readonly isPartitioned: boolean;
+  /** Each member that cannot reach another's API, and whether it can learn from the witness that this API responds. */
+  readonly cuts?: readonly { readonly from: string; readonly to: string; readonly isWitnessed: boolean }[];
   /** The application in the home Region is running but has no path to the writer's Region. */
   readonly isOutOfReach?: boolean;
   /** No Region's ECS service has a path to all the caches in the world. */
