@@ -41,6 +41,8 @@ const Restart = z.object({
    * deployment had to start all of its tasks again.
    */
   wasDrained: z.literal(true).optional(),
+  /** The service was scaled to zero, so `follows` does not mean that it could write. Not recorded up to release 0.8.0. */
+  wasIdle: z.literal(true).optional(),
   /** The deployment that ECS created for the call. */
   deployment: z.string().optional(),
   /** A human-readable description of the rollout's progress. */

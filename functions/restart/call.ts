@@ -21,7 +21,8 @@ export const beginRestart = (
 ): Restart => {
   const at = now.toISOString();
   // Tasks that start later will read the new host.
-  if (view && isIdle(view)) return { caches: restart.caches, changedAt: restart.changedAt, state: 'follows', at };
+  if (view && isIdle(view))
+    return { caches: restart.caches, changedAt: restart.changedAt, state: 'follows', at, wasIdle: true };
   // Something else has already redeployed the service: an operator, a pipeline, or a copy of restart-service.yaml.
   if (view?.deployments.some((deployment) => isStartedAfterChange(deployment, restart)))
     return markRolling(restart, now);

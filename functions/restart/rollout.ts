@@ -107,7 +107,12 @@ const advanceRollout = (restart: Restart, { read, unread: cachesWithoutHost, now
   const isOver = hasEnded(view, restart) || ((failure || ageMs >= stallMs) && hasOnlyNewTasks(view, restart));
   if (isIdle(view) || (isOver && cachesWithoutHost?.length === 0)) {
     const { followedAt, wasDrained: __, ...finishedRestart } = rest;
-    return { ...finishedRestart, state: 'follows', at: followedAt ?? now.toISOString() };
+    return {
+      ...finishedRestart,
+      state: 'follows',
+      at: followedAt ?? now.toISOString(),
+      ...(isIdle(view) && !followedAt && { wasIdle: true }),
+    };
   }
   if (!cachesWithoutHost) return keepRolling('its task definition cannot be read', failure ?? previousFailure);
   return keepRolling(

@@ -22,6 +22,11 @@ test.each([
   expect(beginRestart(aRestart({ state: 'due' }), { view, now })).toMatchObject({ state, at: at(5) }),
 );
 
+test('a restart records that its service had no tasks', () => {
+  const view = aService({ desired: 0, tasks: 0 });
+  expect(beginRestart(aRestart({ state: 'due' }), { view, now }).wasIdle).toBe(true);
+});
+
 test('a call that ECS accepts clears an earlier rejection', () =>
   expect(applyCallResult(called, { result: answer('ecs-svc/1'), now })).toEqual(
     aRestart({ deployment: 'ecs-svc/1', at: at(5) }),

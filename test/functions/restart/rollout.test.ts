@@ -118,6 +118,17 @@ test.each([
   expect(evaluateRestart(followed, { read, unread, now: after(5000) })).toBe(followed),
 );
 
+test.each([
+  ['before its rollout has ended', aRestart(), true],
+  ['after it had followed', aRestart({ followedAt: after(1).toISOString() }), undefined],
+])(
+  'a restart records that its service had no tasks only if that was so at first: scaled to zero %s',
+  (_, restart, wasIdle) => {
+    const read = answer(aService({ desired: 0, tasks: 0 }));
+    expect(evaluateRestart(restart, { read, unread: [], now: after(60) }).wasIdle).toBe(wasIdle);
+  },
+);
+
 test('a restart that waits for its call is not evaluated', () => {
   const due = aRestart({ state: 'due' });
   expect(again(due, [deployed(-9)], 5, ['sessions'])).toBe(due);
