@@ -5,6 +5,7 @@ import type { Page, PageRequest } from '../paging/pages/page.ts';
 import { toSentence, withFullStop } from '../shared/sentence.ts';
 import { minuteMs } from '../shared/time.ts';
 import { getOutagePageFields, listOutageFacts } from './outage-pages.ts';
+import { isDowntimeCriterion } from './verdict.ts';
 
 interface GameDayPageInput {
   readonly report: GameDayReport;
@@ -30,7 +31,7 @@ export const buildGameDayPage = ({ report, state, region }: GameDayPageInput): P
     facts: [toSentence(reason), ...listMoveProblems(state), ...listOutageFacts(report, state)],
     details: criteria.map(
       ({ criterion, value = 'not measured', limit, passed }) =>
-        `${passed ? 'passed' : 'FAILED'}: ${criterion}: ${value} (limit: ${limit})`,
+        `${passed ? 'passed' : 'FAILED'}: ${criterion}: ${value} (${isDowntimeCriterion(criterion) ? 'for the cache only; ' : ''}limit: ${limit})`,
     ),
     requests: isHome
       ? []

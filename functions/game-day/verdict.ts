@@ -21,6 +21,9 @@ type Criteria = NonNullable<Datastore['gameDays']>['criteria'];
 const formatMeasurement = (ms: number | undefined): string | undefined =>
   ms === undefined ? undefined : formatUpperBound(ms);
 
+/** Whether a criterion limits the cache's downtime. Its name is released, and does not say so. */
+export const isDowntimeCriterion = (criterion: string): boolean => criterion.startsWith('clients wait ');
+
 const evaluateDowntime = (criterion: string, ms: number | undefined, { outage }: Criteria): Criterion => ({
   criterion,
   limit: `${outage} s`,

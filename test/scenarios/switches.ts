@@ -62,7 +62,7 @@ export const switches: readonly Scenario[] = [
       stage.caches.kill(stage.primary);
       await untilPaged(stage, 'OutageIgnored');
       stage.caches.restart(stage.primary);
-      await untilPaged(stage, 'us-west-2 has seen no sign of the outage since', 6 * minute);
+      await untilPaged(stage, "us-west-2 has seen no sign of the cache's outage since", 6 * minute);
       await untilPaged(stage, 'Repopulate it', minute);
     },
     expect: { promotions: 0, primary: 'us-east-1' },

@@ -16,7 +16,7 @@ export const joinRestores = (runs: readonly Run[]): readonly Run[] => {
       const { dataFrom, openedAt, replicationGroupId: id } = creation.report;
       const duration = formatDuration(Date.parse(run.report.closedAt) - Date.parse(openedAt));
       const contents = dataFrom ? `with data as of ${formatDateTime(dataFrom)}` : 'without data';
-      const reason = `clients were moved to ${id} after ${duration}, ${contents}`;
+      const reason = `the endpoint moved to ${id} after ${duration}, ${contents}`;
       return { ...run, startedAt: creation.startedAt, outcome: 'restored', reason };
     });
 };

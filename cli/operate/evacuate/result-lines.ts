@@ -55,7 +55,7 @@ const formatEvacuationOutcome = (
   { failover }: EvacuationRequest,
 ): string => {
   if (outcome === 'lossless')
-    return `lossless${rtoMs === undefined ? '' : `; writes paused for ${formatDuration(rtoMs)}`}`;
+    return `lossless${rtoMs === undefined ? '' : `; the cache paused writes for ${formatDuration(rtoMs)}`}`;
   if (!failover && recoveryPoint !== undefined)
     return `${outcome}: ${reason}; writes to the old primary since ${formatTime(recoveryPoint)} may be lost`;
   if (outcome !== 'lossy' || !failover) return `${outcome}: ${reason}`;

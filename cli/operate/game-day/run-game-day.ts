@@ -98,7 +98,7 @@ const formatMoveLine = (move: GameDayMove | undefined, to = 'the other Region'):
   if (!move?.isOver)
     return `moving the primary to ${to}${move?.changing ? ' when the Global Datastore is available again' : ''}`;
   if (!move.isMoved) return `the move to ${to} did not succeed: ${move.detail}`;
-  return `${to} is the primary; writes paused for ${move.outageMs === undefined ? 'an unknown time' : formatDuration(move.outageMs)}`;
+  return `${to} is the primary; the cache paused writes for ${move.outageMs === undefined ? 'an unknown time' : formatDuration(move.outageMs)}`;
 };
 
 const formatRolloutLine = (rollout: Rollout | undefined): string | undefined =>

@@ -142,7 +142,7 @@ export const buildOutageEndedPage = (
     move: cutover && { stage: 'done', to: cutover.to },
     facts: [
       ...moreActions,
-      `${region} has seen no sign of the outage since ${formatTime(until)}, ${formatDuration(Date.parse(until) - Date.parse(outage))} after it was first detected.`,
+      `${region} has seen no sign of the cache's outage since ${formatTime(until)}, ${formatDuration(Date.parse(until) - Date.parse(outage))} after it was first detected.`,
       ...(cutover
         ? [
             `The most recently published endpoint is in ${cutover.to}.`,

@@ -378,7 +378,7 @@ const afterOutageSection = 'After it is over';
 const formatDowntime = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'): Advice => {
   const prefix =
     bound === 'about'
-      ? `As observed from ${region}, writes were unavailable`
+      ? `As observed from ${region}, and excluding application restarts, the cache was unavailable for writes`
       : `For clients that follow the parameter in ${region} without a restart, writes were interrupted`;
   if (rtoMs === undefined) return `${prefix} for an unknown time.`;
   return advice`${prefix} for ${bound} ${bound === 'about' ? formatTaggedDuration('WaitedMs', rtoMs) : formatUpperBound(rtoMs)}.`;
