@@ -37,6 +37,16 @@ export const Downtime = z.strictObject({
 });
 export type Downtime = z.infer<typeof Downtime>;
 
+/**
+ * An upper bound for the downtime of the listed ECS services in the Region that a cutover moved clients to, or the
+ * reason that there is none.
+ */
+export const ServiceDowntime = z.union([
+  z.strictObject({ region: Region, from: Instant, until: Instant }),
+  z.strictObject({ region: Region, reason: z.string() }),
+]);
+export type ServiceDowntime = z.infer<typeof ServiceDowntime>;
+
 /** A portion of the time in which clients could not write. */
 export const Stage = z.strictObject({ what: z.string(), kind: TimelineEvent.shape.kind, ms: z.number() });
 export type Stage = z.infer<typeof Stage>;
@@ -152,6 +162,8 @@ export const Report = z.strictObject({
   waits: z.array(Downtime),
   /** The breakdown of that downtime. For a game day, it is the sum of all moves. */
   stages: z.array(Stage).optional(),
+  /** One for each cutover to a Region with listed ECS services. */
+  serviceWaits: z.array(ServiceDowntime).optional(),
   happenings: z.array(TimelineEvent),
   plots: z.array(Plot),
   loss: Loss,

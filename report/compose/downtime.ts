@@ -37,6 +37,10 @@ export const listWriteDowntimes = (runs: readonly RunFacts[], { run, observed }:
 export const describeAffectedClients = (isDnsLate: boolean): string =>
   isDnsLate ? 'Clients that read Parameter Store' : 'Clients';
 
+/** Names a downtime in the timeline. */
+export const formatDowntimeEvent = (who: Downtime['who']): string =>
+  who === describeAffectedClients(false) ? 'The cache is unavailable for writes' : `${who} cannot write`;
+
 /** The run measures downtime at its own Region's parameter. Other Regions and DNS may be updated later. */
 export const describeOtherClients = (facts: RunFacts, [downtime]: readonly Downtime[]): readonly string[] => {
   const { run, check, record } = facts;
@@ -59,6 +63,12 @@ export const getInjectedDowntime = (record: RunRecord): Downtime | undefined => 
   return until === undefined ? undefined : { who: 'Clients', by: 'run', from: fence.raisedAt, until };
 };
 
+/** Returns when the downtime of a move began. `main` is the report's run, which may be the move's game day. */
+export const getDowntimeStart = (move: RunFacts, main: RunRecord): number | undefined => {
+  const writePause = move.run?.mode === 'switchover' ? undefined : getInjectedDowntime(main);
+  return writePause ? Date.parse(writePause.from) : getWriteInterruption(move)?.from;
+};
+
 const toTimeRange = (from: number, to: number | undefined): Pick<Downtime, 'from' | 'until'> => ({
   from: toIsoString(from),
   ...(to !== undefined && { until: toIsoString(to) }),
@@ -75,7 +85,7 @@ export const getLongestDowntimeMs = (downtimes: readonly Downtime[]): number | u
     : Math.max(...knownDurations);
 };
 
-/** Describes in one sentence how long clients could not write. */
+/** Describes the downtime in one sentence. A run observes only the cache, and not when applications write again. */
 export const describeWriteDowntime = (downtimes: readonly Downtime[]): string => {
   const [first] = downtimes;
   const longest = getLongestDowntimeMs(downtimes);
@@ -84,7 +94,7 @@ export const describeWriteDowntime = (downtimes: readonly Downtime[]): string =>
   if (!first || longest === undefined) return 'The write downtime is unknown.';
   if (first.by === 'clients') return `Clients could not write for up to ${formatElapsed(longest)}.`;
   const durations = downtimes.map((downtime) => `for about ${formatElapsed(getLongestDowntimeMs([downtime]) ?? 0)}`);
-  return `Clients could not write ${durations.join(', and again ')}.`;
+  return `The cache was unavailable for writes ${durations.join(', and again ')}.`;
 };
 
 /** Returns the longest downtime that the clients measured themselves. */

@@ -1,5 +1,6 @@
 import type { GameDayReport } from '../../functions/contract/game-day.ts';
 import { describeOutagePhases } from '../../functions/game-day/outage-pages.ts';
+import { isDowntimeCriterion } from '../../functions/game-day/verdict.ts';
 import { toSentence } from '../../functions/shared/sentence.ts';
 import type { Report } from '../contract.ts';
 import type { RunRecord } from '../source.ts';
@@ -7,6 +8,7 @@ import { describeWriteDowntime } from './downtime.ts';
 import { describeLoss } from './loss.ts';
 import { describeApprovalResponses, describeInitiator, formatInitiatorSentence } from './participants.ts';
 import { parseGameDayRun } from './run-facts.ts';
+import { describeServiceDowntimes } from './service-downtime.ts';
 import { buildUnfinishedRunVerdict } from './unfinished-run.ts';
 import type { RunEffects } from './verdict.ts';
 
@@ -19,7 +21,10 @@ const headlines: Readonly<Record<GameDayReport['verdict'], string>> = {
 const statusByVerdict = { passed: 'good', failed: 'bad', held: 'quiet', planned: 'quiet' } as const;
 
 /** Builds the summary of a game day. */
-export const buildGameDayVerdict = (record: RunRecord, { waits, loss, requests }: RunEffects): Report['verdict'] => {
+export const buildGameDayVerdict = (
+  record: RunRecord,
+  { waits, serviceWaits, loss, requests }: RunEffects,
+): Report['verdict'] => {
   const { state, report } = parseGameDayRun(record);
   if (!report) return buildUnfinishedRunVerdict(record, { subject: 'The game day', error: state?.error });
   const hasMovedBothWays = [state?.movedAway, state?.movedHome].every((move) => move?.isMoved);
@@ -47,7 +52,9 @@ export const buildGameDayVerdict = (record: RunRecord, { waits, loss, requests }
         ),
       ),
       ...(report.outage && !state?.movedAway?.isMoved ? [describeOutagePhases(report.outage)] : []),
-      ...(waits.length > 0 ? [describeWriteDowntime(waits)] : []),
+      ...(waits.length > 0
+        ? [[describeWriteDowntime(waits), ...describeServiceDowntimes(serviceWaits, 'the write pause')].join(' ')]
+        : []),
       ...(loss.verdict === 'nothing-moved'
         ? []
         : [
@@ -73,5 +80,5 @@ export const listGameDayCriteria = (record: RunRecord): Report['checks'] =>
     value,
     limit,
     passed,
-    details: [],
+    details: isDowntimeCriterion(criterion) ? ["This is the cache's downtime, excluding application restarts"] : [],
   }));

@@ -7,6 +7,7 @@ import { buildDecision } from './decision.ts';
 import {
   downtimeFigureName,
   findLongestMeasuredDowntime,
+  getDowntimeStart,
   getLongestDowntimeMs,
   listWriteDowntimes,
 } from './downtime.ts';
@@ -19,10 +20,11 @@ import { listOutageApprovals, listRunApprovals, type ReportedApproval } from './
 import { buildRestoreSections } from './restore.ts';
 import { getRestoreOutageStart, withOutage } from './restore-outage.ts';
 import { extractRunFacts, getOutageStart, getPrimaryChange, parseGameDayRun, type RunFacts } from './run-facts.ts';
+import { buildServiceDowntimeFigure, findServiceDowntime } from './service-downtime.ts';
 import { withServices } from './services.ts';
 import { listDowntimeStages, listGameDayStages } from './stages.ts';
 import { buildTimeline } from './timeline-events.ts';
-import { buildRunVerdict } from './verdict.ts';
+import { buildRunVerdict, type RunEffects } from './verdict.ts';
 
 /** Composes the report from the source data. Pure. */
 export const composeReport = (source: Source): Report => {
@@ -36,7 +38,10 @@ export const composeReport = (source: Source): Report => {
   const downtimes = [...listWriteDowntimes(runs, source)];
   const record = observed?.record ?? getDnsRecordChange(runs.at(-1) ?? mainRun, dnsTarget);
   const requests = isGameDay ? runs.flatMap(listRunApprovals) : listOutageApprovals(mainRun, otherRuns);
-  const effects = { loss, waits: downtimes, requests, dnsTarget };
+  const serviceWaits = runs
+    .filter(getPrimaryChange)
+    .flatMap((move) => findServiceDowntime({ ...source, run: move.record }, getDowntimeStart(move, run)));
+  const effects = { loss, waits: downtimes, serviceWaits, requests, dnsTarget };
   const stages = isGameDay
     ? listGameDayStages(run, otherRuns)
     : listDowntimeStages(mainRun, { requests, otherRuns, measured: findLongestMeasuredDowntime(downtimes) });
@@ -53,9 +58,11 @@ export const composeReport = (source: Source): Report => {
     figures: buildFigures(runs, {
       loss,
       waits: downtimes,
+      serviceWaits,
       origin: isGameDay && runs[0] ? getOrigin(runs[0], {}) : origin,
     }),
     waits: downtimes,
+    ...(serviceWaits.length > 0 && { serviceWaits }),
     stages: [...stages],
     happenings: [...buildTimeline(source, effects)],
     plots: [...buildPlots(source)],
@@ -139,12 +146,17 @@ const toRunSummary = ({ record }: RunFacts): RunSummary => {
 /** Builds the report's key figures. */
 const buildFigures = (
   runs: readonly RunFacts[],
-  { loss, waits: downtimes, origin }: { loss: Loss; waits: readonly Downtime[]; origin: Origin },
+  { loss, waits: downtimes, serviceWaits, origin }: Omit<RunEffects, 'requests'> & { origin: Origin },
 ): Report['figures'] => {
   const moves = runs.filter((facts) => getPrimaryChange(facts));
   return moves.length === 0
     ? []
-    : [buildDowntimeFigure(downtimes), buildLossFigure(loss), ...buildPromotionFigure(moves, origin)];
+    : [
+        buildDowntimeFigure(downtimes),
+        ...buildServiceDowntimeFigure(serviceWaits),
+        buildLossFigure(loss),
+        ...buildPromotionFigure(moves, origin),
+      ];
 };
 
 const buildDowntimeFigure = (downtimes: readonly Downtime[]): Figure => {
@@ -152,7 +164,7 @@ const buildDowntimeFigure = (downtimes: readonly Downtime[]): Figure => {
   const name = downtimeFigureName;
   const longest = getLongestDowntimeMs(downtimes);
   if (longest === undefined) return { name, value: 'not known' };
-  const source = first?.by === 'clients' ? 'measured by the clients' : 'estimated by the run';
+  const source = first?.by === 'clients' ? 'measured by the clients' : 'for the cache, estimated by the run';
   return { name, value: formatElapsed(longest), note: downtimes.length > 1 ? `the longest wait, ${source}` : source };
 };
 

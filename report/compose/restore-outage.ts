@@ -1,12 +1,14 @@
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { ClusterInUse, RestoreReport } from '../../functions/contract/restore.ts';
+import { minuteMs } from '../../functions/shared/time.ts';
 import { getTargetHost } from '../../functions/state/published-parameter.ts';
 import type { Downtime, Figure, Report, Stage, TimelineEvent } from '../contract.ts';
 import { formatClockTime, formatElapsed, toIsoString } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
-import { describeAffectedClients, downtimeFigureName } from './downtime.ts';
+import { describeAffectedClients, downtimeFigureName, formatDowntimeEvent } from './downtime.ts';
 import { getClusterReadyTime, parseRestoreRun } from './restore.ts';
+import { buildServiceDowntimeFigure, describeServiceDowntimes, findServiceDowntime } from './service-downtime.ts';
 import { getLastRestartTime } from './services.ts';
 
 /** The time of the first failed health check before a restore. Undefined if the run's Region had not recorded one. */
@@ -27,7 +29,9 @@ export const withOutage = (report: Report, source: Source): Report => {
   };
 };
 
-type OutageSections = Partial<Pick<Report, 'figures' | 'happenings' | 'waits' | 'stages'> & { sentences: string[] }>;
+type OutageSections = Partial<
+  Pick<Report, 'figures' | 'happenings' | 'waits' | 'serviceWaits' | 'stages'> & { sentences: string[] }
+>;
 
 const buildOutageParts = (source: Source): OutageSections => {
   const { state, report } = parseRestoreRun(source.run);
@@ -52,12 +56,19 @@ const buildOutageParts = (source: Source): OutageSections => {
     isDnsLate: report.degraded.length > 0,
     restartedAt: getLastRestartTime(source, inUse.condition === 'unseen' ? inUse.region : undefined),
   };
+  const earliestStart = outageStart && outageStart - maxDetectionMs;
+  const serviceWaits = outage.isSameHost ? [] : [...findServiceDowntime(source, earliestStart)];
   return {
     sentences: [
-      [...describeDowntime(outage), ...(outage.isStartKnown && !source.observed ? [measurementCaveat] : [])].join(' '),
+      [
+        ...describeDowntime(outage),
+        ...(outage.isStartKnown && !source.observed ? [measurementCaveat] : []),
+        ...describeServiceDowntimes(serviceWaits, 'that earliest start'),
+      ].join(' '),
       ...cause,
     ],
-    figures: [buildFigure(outage)],
+    figures: [buildFigure(outage), ...buildServiceDowntimeFigure(serviceWaits)],
+    ...(serviceWaits.length > 0 && { serviceWaits }),
     happenings: listDowntimes(outage).map((wait) => toEvent(wait, outage, source)),
     // Consumers of the JSON treat these fields as the whole outage, so they are omitted if its start is unknown.
     ...(outage.isStartKnown && { waits: listDowntimes(outage), stages: listStages(outage, source) }),
@@ -65,6 +76,7 @@ const buildOutageParts = (source: Source): OutageSections => {
 };
 
 /** The checks run once a minute, and a check that gets no response can take another minute. */
+const maxDetectionMs = 2 * minuteMs;
 const measurementCaveat =
   'This is measured from the first failed health check. The outage may have begun up to two minutes earlier.';
 
@@ -106,12 +118,8 @@ const getServicesRecoveryTime = ({ recoveredAt: writableAt, restartedAt }: Outag
 
 const describeDowntime = (outage: Outage): readonly string[] => {
   const { from, isStartKnown, recoveredAt: writableAt, isDnsLate, isSameHost } = outage;
-  const end = getServicesRecoveryTime(outage);
-  const formatDuration = (at: number): string =>
-    `for ${isStartKnown ? 'about' : 'at least'} ${formatElapsed(at - from)}`;
-  const services = end === undefined ? '' : `, and the ECS services ${formatDuration(end)}`;
   return [
-    `Clients could not write ${formatDuration(writableAt)}${services}.`,
+    `The cache was unavailable for writes for ${isStartKnown ? 'about' : 'at least'} ${formatElapsed(writableAt - from)}.`,
     ...(isStartKnown
       ? []
       : ['The start of the outage was not recorded, so this is measured from the start of the run.']),
@@ -149,7 +157,7 @@ const toEvent = (
   return {
     at: from,
     until,
-    what: `${clients} cannot write`,
+    what: formatDowntimeEvent(clients),
     kind: 'trouble',
     ...(!observed && { detail }),
   };

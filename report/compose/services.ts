@@ -15,7 +15,7 @@ import type { Source } from '../source.ts';
 
 /** The ECS service restarts that a run caused. */
 
-interface ServiceRestarts extends RegionalServiceState {
+export interface ServiceRestarts extends RegionalServiceState {
   /** One restart per cutover in the run, if the journal still has it. */
   readonly restarts: readonly Restart[];
 }
@@ -36,10 +36,7 @@ export const withServices = (report: Report, source: Source): Report => {
         ...services.map((service) => withFullStop(`The ECS service ${formatServiceState(service)}`)),
       ],
     },
-    figures: [
-      ...report.figures.map((figure) => withRestartCaveat(figure, source)),
-      ...buildRestartFigure(services, report),
-    ],
+    figures: [...report.figures.map((figure) => withRestartCaveat(figure, source)), ...buildRestartFigure(services)],
     happenings: [...report.happenings, ...services.flatMap(listRestartEvents)].sort(
       (a, b) => Date.parse(a.at) - Date.parse(b.at),
     ),
@@ -64,7 +61,8 @@ export const getLastRestartTime = (
 const hasEndpointChanged = ({ loss, runs }: Report): boolean =>
   loss.verdict !== 'nothing-moved' || runs[0]?.outcome === 'published';
 
-const listServiceRestarts = (source: Source): readonly ServiceRestarts[] => {
+/** Lists each service's restarts for the cutovers of the source's run. */
+export const listServiceRestarts = (source: Source): readonly ServiceRestarts[] => {
   const windows = new Map(
     Object.keys(source.published).map((region) => [region, findPublicationWindow(source, region)]),
   );
@@ -115,20 +113,20 @@ const findPublicationWindow = (
   return from === undefined ? undefined : { from, to };
 };
 
-/** A failover records only when the cache accepted writes again. Only a drill measures the application's downtime. */
+/** A run's RTO ends when the cache accepted writes again. A restore's includes the restarts, and a drill's is measured. */
 const withRestartCaveat = (figure: Figure, { observed, run }: Source): Figure =>
   figure.name.endsWith('(RTO)') && !observed && run.workflow !== 'restore'
     ? { ...figure, note: [figure.note ?? [], 'excluding the ECS service restarts'].flat().join(', ') }
     : figure;
 
-const buildRestartFigure = (services: readonly ServiceRestarts[], { kind }: Report): readonly Figure[] => {
+const buildRestartFigure = (services: readonly ServiceRestarts[]): readonly Figure[] => {
   const name = 'Restart of the ECS services';
   if (services.some(({ state }) => state === 'restarting' || state === 'stuck')) return [{ name, value: 'not ended' }];
   const times = services
     .flatMap(({ restarts }) => restarts)
     .filter(({ state }) => state === 'follows')
     .map(({ at, changedAt }) => Date.parse(at) - Date.parse(changedAt));
-  const note = `the longest restart, measured from publishing and checked once a minute${kind === 'restore' ? '' : '. It adds to the write downtime of those services'}`;
+  const note = 'the longest restart, measured from publishing and checked once a minute';
   return times.length === 0 ? [] : [{ name, value: formatElapsed(Math.max(...times)), note }];
 };
 

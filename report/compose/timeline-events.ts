@@ -2,6 +2,7 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import type { TimelineEvent } from '../contract.ts';
 import { toIsoString } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
+import { formatDowntimeEvent } from './downtime.ts';
 import { describeApprovalResponse } from './participants.ts';
 import { listPhaseEvents } from './phases.ts';
 import { listPublicationEvents } from './published.ts';
@@ -26,9 +27,9 @@ export const buildTimeline = (source: Source, { waits, requests }: RunEffects): 
       ...listPromotionEvents(extractRunFacts(run)),
     ]),
     ...requests.filter(({ run }) => run !== source.run).map(toRequestEvent),
-    ...waits.map(({ who: clients, from: at, until, by }) => ({
+    ...waits.map(({ who, from: at, until, by }) => ({
       at,
-      what: `${clients} cannot write`,
+      what: formatDowntimeEvent(who),
       kind: 'trouble' as const,
       ...(by === 'run' &&
         Date.parse(at) === lastGoodAt && {

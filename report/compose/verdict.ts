@@ -1,7 +1,7 @@
 import type { BlockReason, Outcome } from '../../functions/contract/execution.ts';
 import { wasWritable } from '../../functions/paging/pages/run-outcome.ts';
 import { toSentence } from '../../functions/shared/sentence.ts';
-import type { Downtime, Loss, Report } from '../contract.ts';
+import type { Downtime, Loss, Report, ServiceDowntime } from '../contract.ts';
 import { describeRunError } from '../failure.ts';
 import { formatClockTime, toIsoString } from '../format.ts';
 import { describeDnsCutover } from './dns.ts';
@@ -10,12 +10,14 @@ import { describeLoss } from './loss.ts';
 import { describeDecisions, removePlaceholders } from './participants.ts';
 import type { ReportedApproval } from './requests.ts';
 import { getDnsFailure, getOutageStart, getPrimaryChange, type PrimaryChange, type RunFacts } from './run-facts.ts';
+import { describeServiceDowntimes } from './service-downtime.ts';
 import { buildUnfinishedRunVerdict } from './unfinished-run.ts';
 
 /** The effects of a run on clients, and the related approval requests. */
 export interface RunEffects {
   readonly loss: Loss;
   readonly waits: readonly Downtime[];
+  readonly serviceWaits: readonly ServiceDowntime[];
   readonly requests: readonly ReportedApproval[];
   readonly dnsTarget?: string | undefined;
 }
@@ -101,7 +103,11 @@ const buildMovedVerdict = (facts: RunFacts, { from, to }: PrimaryChange, effects
       ...(outcome?.outcome === 'separated'
         ? [`${to} left its Global Datastore. You must rebuild the Global Datastore.`]
         : []),
-      ...toParagraph([describeWriteDowntime(effects.waits), ...describeOtherClients(facts, effects.waits)]),
+      ...toParagraph([
+        describeWriteDowntime(effects.waits),
+        ...describeOtherClients(facts, effects.waits),
+        ...describeServiceDowntimes(effects.serviceWaits),
+      ]),
       describeLoss(effects.loss),
       ...(lossReason === undefined
         ? []

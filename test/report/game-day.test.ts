@@ -18,7 +18,7 @@ test('a game day report has the verdict, both moves and the criteria', () => {
       sentences: [
         'A game day is a rehearsal. An unnamed operator started the game day.',
         'The primary moved from us-east-1 to us-west-2, and then back.',
-        'Clients could not write for about 2 s, and again for about 2 s.',
+        'The cache was unavailable for writes for about 2 s, and again for about 2 s.',
         'No acknowledged writes were lost during its moves.',
         'Every criterion was met.',
         'At the end, the primary was in us-east-1.',
@@ -52,7 +52,7 @@ test('a switchover report states that no writes were lost, and who requested it'
       mark: 'good',
       headline: 'The primary moved from us-east-1 to us-west-2',
       sentences: [
-        'Clients could not write for about 2 s. Clients outside us-west-2 may have waited longer.',
+        'The cache was unavailable for writes for about 2 s. Clients outside us-west-2 may have waited longer.',
         'No acknowledged writes were lost.',
         'The game day started the switchover.',
       ],

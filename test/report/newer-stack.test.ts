@@ -9,5 +9,7 @@ test.each([
 ])('a run from a newer stack is not reported as failed if its result has %s', (_, output, headline) => {
   const run = { name: 'one', region: 'us-west-2', workflow: 'failover', status: 'SUCCEEDED', startedAt: 0 } as const;
   const known = extractRunFacts({ ...run, steps: [], state, output });
-  expect(buildRunVerdict(known, { loss: { verdict: 'possible' }, waits: [], requests: [] }).headline).toBe(headline);
+  expect(
+    buildRunVerdict(known, { loss: { verdict: 'possible' }, waits: [], serviceWaits: [], requests: [] }).headline,
+  ).toBe(headline);
 });

@@ -17,7 +17,7 @@ test('a failover report begins with the new primary, the write downtime and the 
     headline: 'us-west-2 took over from us-east-1',
     sentences: [
       'The primary cache in us-east-1 started failing its health checks at 12:00:08 UTC.',
-      'Clients could not write for about 46 s.',
+      'The cache was unavailable for writes for about 46 s.',
       'About the last 11 s of writes to us-east-1 may be lost.',
       'The failover was automatic, as the policy allows.',
       'The run updated the DNS record after 45 s. DNS clients waited longer, until the change had propagated.',
@@ -136,7 +136,9 @@ test('a failed DNS update is a failed step, and DNS clients are reported separat
   expect(json.happenings.filter(({ what }) => what.includes('DNS'))).toMatchObject([
     { what: 'The run cannot update the DNS record', detail: 'The request timed out.', isFailed: true },
   ]);
-  expect(json.verdict.sentences).toContain('Clients could not write for about 46 s. DNS clients waited longer.');
+  expect(json.verdict.sentences).toContain(
+    'The cache was unavailable for writes for about 46 s. DNS clients waited longer.',
+  );
   expect(html).not.toContain('smithy');
 });
 
@@ -257,7 +259,7 @@ test('for a run from the previous release, the report only has the outcome from 
   expect(report).toMatchObject({
     verdict: {
       headline: 'us-west-2 took over',
-      sentences: ['Clients could not write for about 46 s.', expect.stringContaining('the old primary')],
+      sentences: ['The cache was unavailable for writes for about 46 s.', expect.stringContaining('the old primary')],
     },
     people: [],
   });

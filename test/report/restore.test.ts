@@ -129,7 +129,7 @@ test('the write downtime lasts from the first failed check until the published e
     verdict: {
       sentences: [
         expect.stringMatching(
-          /^Clients could not write for about 18 min 20 s\. .*fixed host.* up to two minutes earlier\.$/,
+          /^The cache was unavailable for writes for about 18 min 20 s\. .*fixed host.* up to two minutes earlier\.$/,
         ),
         expect.stringMatching(/from 11:55:10 UTC.*partition/),
         expect.any(String),
@@ -146,6 +146,16 @@ test('the downtime includes the ECS service restarts, except in the lost Region'
   const { figures, stages = [] } = reportAfter({ inUse: lost, downSince }, {}, { services });
   expect(figures[0]).toMatchObject({ value: '21 min 40 s', besides: { value: '18 min 20 s' } });
   expect(stages.at(-1)).toMatchObject({ what: 'Restarting the ECS services', ms: 200_000 });
+});
+
+test("the services' downtime is measured from the earliest time at which the outage can have begun", () => {
+  const services = [serviceIn(west, 'follows', 1010)];
+  const { verdict, serviceWaits } = reportAfter({ inUse: lost, downSince }, {}, { services });
+  expect(serviceWaits).toEqual([{ region: west, from: toIsoString(at(-410)), until: toIsoString(at(1010)) }]);
+  expect(verdict.sentences[0]).toMatch(/two minutes earlier\. .* ECS services in us-west-2 was at most 23 min 40 s,/);
+  expect(reportAfter({ inUse: lost }, {}, { services }).serviceWaits).toMatchObject([
+    { reason: 'its start was not recorded' },
+  ]);
 });
 
 test('the downtime is marked as excluding the restart while any service still has the old endpoint', () => {
