@@ -14,6 +14,7 @@ import { rarePages } from './rare-pages.ts';
 import { offersIn } from './readings/offers.ts';
 import { findUnmatchedReadings, wrapOutput } from './readings/reading.ts';
 import { deletableIn } from './readings/words.ts';
+import { downtimeIsNotUnderstated } from './rules/downtime-is-not-understated.ts';
 import { generateSequence, type Sequence, type Step } from './sequence.ts';
 
 const regressions = [
@@ -199,6 +200,19 @@ test.each([
     expect(stories[0]?.serviceAlerts).toMatchObject(['ALARM', 'OK'].map((state) => ({ region, state })));
   },
 );
+
+test("the judge objects to a report that ends the services' downtime with the cache's", async () => {
+  const { findings, stories } = await judgedOnce(reverted, two);
+  const [story] = stories;
+  const shortened = story?.reports?.map((report) => ({
+    ...report,
+    serviceWaits: report.waits.map(({ from, until = from }) => ({ region: report.region, from, until })),
+  }));
+  expect(findings).toEqual([]);
+  expect(story && downtimeIsNotUnderstated({ ...story, reports: shortened ?? [] })).toMatchObject([
+    { kind: 'it is too short' },
+  ]);
+});
 
 test('if an edit removes the epoch of a reverted promotion, a page reports it, and its command moves the clients', async () => {
   const steps = [

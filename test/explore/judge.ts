@@ -24,6 +24,7 @@ import { cleanupIsSafe } from './rules/cleanup-is-safe.ts';
 import { clientsFollow } from './rules/clients-follow.ts';
 import { copyHasNoClients } from './rules/copy-has-no-clients.ts';
 import { dataIsKept } from './rules/data-is-kept.ts';
+import { downtimeIsNotUnderstated } from './rules/downtime-is-not-understated.ts';
 import { idleIsReported } from './rules/idle-is-reported.ts';
 import { incidentIsOpen } from './rules/incident-is-open.ts';
 import { incidentIsTimely } from './rules/incident-is-timely.ts';
@@ -152,6 +153,7 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[], R
   ['the pager catches up', pagerCatchesUp, 'truth'],
   ['clients follow', clientsFollow, 'service'],
   ['services follow', servicesFollow, 'truth'],
+  ["the services' downtime", downtimeIsNotUnderstated, 'truth'],
   ['idle is told', idleIsReported, 'truth'],
   ['loss is told', lossIsReported, 'invariant'],
   ['the new host is reported', newHostIsReported, 'truth'],

@@ -26,6 +26,7 @@ import { offersToGdf } from './readings/offers.ts';
 import { endsProblem, isEdit, isOldClusterPage, isQuietAlarm, isRecordConflict, topicOf } from './readings/pages.ts';
 import { isRestartStuck } from './readings/services.ts';
 import { clusterNamed, type Recording, record, shareMoves } from './record.ts';
+import { readReports } from './reports.ts';
 import { RESOLVED_WITHIN_MS } from './rules/old-cluster-incident-is-true.ts';
 import { INCIDENT_WITHIN_MS, STATUS_WITHIN_MS } from './rules/stray-writes-are-reported.ts';
 import { type Chapter, chaptersOf, type Sequence, type Step } from './sequence.ts';
@@ -155,6 +156,8 @@ export const play = async (sequence: Sequence, world: World): Promise<SequenceRu
         stories = await playEpilogue({ stage, mover, recordings }).finally(gdf.close);
       }
       for (const { stop } of subjects) stop();
+      for (const [index, recording] of recordings.entries())
+        Object.assign(stories[index] ?? {}, { reports: await readReports(recording) });
     },
   );
   return { stories, runRecord };

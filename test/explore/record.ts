@@ -155,7 +155,7 @@ const recordClients = (stage: Stage, { story, wires }: News, writers: Writers): 
     const before = story.looks.at(-1);
     repairFalseEpoch(stage, story, [clients, ...applications]);
     for (const each of applications) each.look(writers);
-    const snapshot = snapshotOf(stage, { story, applications, ...clients.look() });
+    const snapshot = snapshotOf(stage, { story, wires, applications, ...clients.look() });
     story.looks.push(snapshot);
     ledger.follow(snapshot.cluster, now());
     const isWriting = !story.isCache || writers.stoppedAt === undefined;
@@ -251,13 +251,7 @@ type Led = ReturnType<ReturnType<typeof clientsOf>['look']>;
 
 const snapshotOf = (
   stage: Stage,
-  {
-    story,
-    applications,
-    led,
-    inUse,
-    byDns,
-  }: Led & { readonly story: Story; readonly applications: readonly Applications[] },
+  { story, wires, applications, led, inUse, byDns }: Led & News & { readonly applications: readonly Applications[] },
 ): Snapshot => {
   const { regions, see } = stage;
   const site = story.isCache ? (inUse ?? lastInUse(stage, story)) : writerOf(stage, story);
@@ -290,7 +284,7 @@ const snapshotOf = (
         each.region === story.confinedTo && !see.isUnreachable(each.region) && !each.hasPathTo(writer ?? each.region),
     ),
     isPartitioned: see.isPartitioned(),
-    services: snapshotServices(stage, inUse),
+    services: snapshotServices(stage, inUse, wires),
     hasRefuge: regions.some(
       (region) => region !== writer && !see.isUnreachable(region) && isRecoveryRegion(stage, region),
     ),

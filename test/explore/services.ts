@@ -3,6 +3,7 @@ import { getTargetHost } from '../../functions/state/published-parameter.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Stage } from '../stage/stage.ts';
 import { subjectIn } from '../stage/subject.ts';
+import type { Wires } from './world.ts';
 
 /** A snapshot of a live Region's ECS service, which is treated as another client of a datastore or cache. */
 export interface ServiceSnapshot {
@@ -21,11 +22,17 @@ export interface ServiceSnapshot {
   readonly isDraining?: boolean;
   /** The published cluster is in another Region, and the configuration has no `reachesOthers` here. */
   readonly lacksPath?: boolean;
+  /** Why none of its tasks can write: the published cluster does not serve them, or they do not have its host. */
+  readonly waitsFor?: 'cache' | 'restart' | undefined;
   /** Whether its last rollout was rolled back or failed, is in progress, or succeeded. */
   readonly rollout: 'failed' | 'running' | 'ended';
 }
 
-export const snapshotServices = (stage: Stage, inUse: ClusterRef | undefined): readonly ServiceSnapshot[] => {
+export const snapshotServices = (
+  stage: Stage,
+  inUse: ClusterRef | undefined,
+  wires?: Wires,
+): readonly ServiceSnapshot[] => {
   const { regions, see, ecs } = stage;
   const subject = subjectIn(stage, stage.datastore);
   if (!subject || !hasServices(subject)) return [];
@@ -35,8 +42,19 @@ export const snapshotServices = (stage: Stage, inUse: ClusterRef | undefined): r
       const published = publishedHost(stage, region);
       const state = ecs.getState(ecs.web(region));
       const status = state?.rollouts[0]?.status;
+      const serves = (host: string | undefined): boolean => {
+        const to = see.clusterAt(host);
+        return (
+          to !== undefined &&
+          see.serves(to) &&
+          !see.isPaused(to.region) &&
+          wires?.network.reaches(region, to.region, 'clients') !== false
+        );
+      };
+      const isWaiting = state?.settings.desiredCount !== 0 && !ecs.hosts(region).some(serves);
       return {
         region,
+        ...(isWaiting && { waitsFor: serves(published) ? 'restart' : 'cache' }),
         hosts: ecs.hosts(region),
         published,
         newest: inUse && see.host(inUse),

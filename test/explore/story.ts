@@ -1,6 +1,7 @@
 import type { Epoch } from '../../functions/contract/epoch.ts';
 import type { Engine } from '../../functions/contract/manifest.ts';
 import type { Policy } from '../../functions/contract/policy.ts';
+import type { Report } from '../../report/contract.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Contents } from './contents.ts';
 import type { Deletion } from './deletions.ts';
@@ -324,6 +325,8 @@ export interface Story {
   /** The problems that remained at the end. */
   problems: readonly string[];
   readonly epilogue?: Epilogue;
+  /** With ECS services, the reports of its cutovers and game days, generated after the end. */
+  readonly reports?: readonly Report[];
 }
 
 export const snapshotEveryMs = 10_000;
