@@ -9,6 +9,7 @@ import { acknowledgeWildcard } from './acknowledge.ts';
 import { hasApproval } from './approval.ts';
 import { hasGameDays } from './game-days.ts';
 import type { Statement } from './grants/grant.ts';
+import { hasRoom } from './grants/resource-scope.ts';
 import { ReaderPolicy } from './reader-policy.ts';
 import type { RegionContext } from './region-context.ts';
 import { createArnBuilder, listLocalCaches } from './region-context.ts';
@@ -19,6 +20,9 @@ interface AccessPoliciesProps {
   readonly journal: ITable;
   readonly roles?: TeamRoles | undefined;
 }
+
+/** The Parameter Store console shows a parameter's tags, and deletes a selection of parameters with one call. */
+const consoleParameterActions = ['ssm:ListTagsForResource', 'ssm:DeleteParameters'];
 
 /** The workflows that operators can start in this Region. */
 const listOperatorWorkflows = (context: RegionContext): readonly string[] => [
@@ -53,7 +57,12 @@ export class AccessPolicies extends Construct {
       ...(listLocalCaches(context).length > 0 ? [this.stopRestoreStatement(context)] : []),
       {
         sid: 'SwitchAndAcknowledge',
-        actions: ['ssm:GetParameter', 'ssm:PutParameter', 'ssm:DeleteParameter'],
+        actions: [
+          'ssm:GetParameter',
+          'ssm:PutParameter',
+          'ssm:DeleteParameter',
+          ...(hasRoom(context) ? consoleParameterActions : []),
+        ],
         resources: operatorParameters,
       },
       {

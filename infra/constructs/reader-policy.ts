@@ -20,8 +20,8 @@ interface Props {
 }
 
 /**
- * Grants the reads that `gdf status`, `history` and `report` perform in this Region. The AWS managed policy
- * `ReadOnlyAccess` would also allow downloading every backup.
+ * Grants the reads that `gdf status`, `history`, `report` and the console perform in this Region. The AWS managed
+ * policy `ReadOnlyAccess` would also allow downloading every backup.
  */
 export class ReaderPolicy extends CfnManagedPolicy {
   constructor(scope: Construct, id: string, props: Props) {
@@ -71,6 +71,8 @@ const buildReadStatements = ({ context, journal }: Props): readonly Statement[] 
         'cloudwatch:DescribeAlarmHistory',
         'cloudwatch:GetMetricData',
         'states:ListStateMachines',
+        // The Parameter Store console cannot list or open a parameter without this. It returns no values.
+        ...(hasRoom(context) ? ['ssm:DescribeParameters'] : []),
       ],
       resources: ['*'],
       conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
@@ -88,7 +90,13 @@ const buildReadStatements = ({ context, journal }: Props): readonly Statement[] 
     },
     {
       sid: 'ReadRuns',
-      actions: ['states:ListExecutions', 'states:DescribeExecution', 'states:GetExecutionHistory'],
+      actions: [
+        'states:ListExecutions',
+        'states:DescribeExecution',
+        'states:GetExecutionHistory',
+        // The console reads a state machine before starting it, and to display an execution.
+        ...(hasRoom(context) ? ['states:DescribeStateMachine', 'states:DescribeStateMachineForExecution'] : []),
+      ],
       resources: workflows.flatMap((name) => [arn.workflow(name), arn.executionPattern(name)]),
       because: 'Execution names are not known in advance. The patterns match only these state machines.',
     },

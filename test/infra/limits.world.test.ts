@@ -225,6 +225,29 @@ test.each([
   expect(calls.map(({ verdict }) => verdict.allowed)).toEqual([may, may]);
 });
 
+test.each([
+  [4, true],
+  [5, false],
+])(
+  "with %i caches, the policies allow what the console calls, for the deployment's own resources: %s",
+  (count, may) => {
+    const holderOf = holdersIn(memberStack(defineConfig(cheapCaches(count)), 'us-east-1'), 'us-east-1');
+    const arn = (service: string, resource: string) => `arn:aws:${service}:us-east-1:${demo.account}:${resource}`;
+    const listAllowed = (machine: string, parameter: string) =>
+      [
+        ['PeopleReader', 'states:DescribeStateMachine', arn('states', `stateMachine:${machine}`)],
+        ['PeopleReader', 'states:DescribeStateMachineForExecution', arn('states', `execution:${machine}:a-run`)],
+        ['PeopleOperator', 'ssm:ListTagsForResource', arn('ssm', `parameter/failover/sessions/${parameter}`)],
+        ['PeopleOperator', 'ssm:DeleteParameters', arn('ssm', `parameter/failover/sessions/${parameter}`)],
+      ].map(([holder = '', action = '', resource = '']) => holderOf(holder).may({ action, resources: [resource] }));
+    expect(listAllowed('restore', 'switch')).toEqual([may, may, may, may]);
+    expect(listAllowed('payroll', 'endpoint')).toEqual([false, false, false, false]);
+    const mayList = (region: string) =>
+      holderOf('PeopleReader').call('ssm:DescribeParameters', {}, region).verdict.allowed;
+    expect([mayList('us-east-1'), mayList('eu-west-1')]).toEqual([may, false]);
+  },
+);
+
 test('the cache count check only rejects what cannot fit in any stack', () => {
   const [one = 0, two = 0] = [1, 2].map(
     (count) => Object.keys(memberStack(defineConfig(cheapCaches(count)), 'us-east-1').resources).length,

@@ -245,7 +245,13 @@ test('operators who may start runs may not approve them, and vice versa', () => 
         },
         {
           Effect: 'Allow',
-          Action: ['ssm:GetParameter', 'ssm:PutParameter', 'ssm:DeleteParameter'],
+          Action: [
+            'ssm:GetParameter',
+            'ssm:PutParameter',
+            'ssm:DeleteParameter',
+            'ssm:ListTagsForResource',
+            'ssm:DeleteParameters',
+          ],
           Resource: [parameter('switch'), parameter('acknowledged')],
         },
         // For `gdf ready --page`.
