@@ -10,7 +10,7 @@ const preloads = { TYPED: 'at-a-terminal.ts', CLOCK_OFFSET_FILE: 'on-sandbox-clo
 
 /**
  * Runs the CLI as a user would, but with only the given AWS settings. It has a terminal only if the environment sets
- * `TYPED`, the line that the user types. `PIPED` is its standard input.
+ * `TYPED`, the line that the user types. `PIPED` is its standard input, and `PWD` its working directory.
  */
 export const runGdf = async (
   args: readonly string[],
@@ -21,6 +21,7 @@ export const runGdf = async (
     variable in environment ? ['--import', path.join(import.meta.dirname, file)] : [],
   );
   const child = spawn(process.execPath, [...imports, program, ...args], {
+    cwd: environment.PWD,
     // The SDK must not query a metadata service for credentials or read this machine's profiles.
     env: {
       PATH: process.env.PATH,

@@ -1,9 +1,11 @@
+import { existsSync } from 'node:fs';
+import path from 'node:path';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { formatServiceName } from '../../../functions/contract/ecs-services.ts';
 import { getKindTraits } from '../../../functions/contract/kinds.ts';
 import { formatSessionFlags } from '../../aws/session.ts';
 import { getConfigFileName } from '../../config/load-config.ts';
-import { gdf } from '../../output/programs.ts';
+import { gdf, packageRoot } from '../../output/programs.ts';
 import { terminal } from '../../output/terminal.ts';
 import { compact, type Line, warning } from '../../output/text.ts';
 import { isListed } from '../draft/choose-services.ts';
@@ -39,9 +41,15 @@ export const printSummary = (review: Review): void => {
     terminal.printMessage(
       '',
       compact(`${blockers.length > 0 ? 'Then run' : 'Review the file, and then run'}: ${gdf} ${command}${flags}`),
+      ...(isInCdkApp() && !request.bootstrap ? [compact(cdkHint)] : []),
     );
   }
 };
+
+const cdkHint = `Or add the GlobalDatastoreFailover construct to your CDK app: ${path.relative('.', path.join(packageRoot, 'docs/stacks.md'))}`;
+
+/** A checkout of this project has a cdk.json of its own. */
+const isInCdkApp = (): boolean => existsSync('cdk.json') && path.relative('.', packageRoot) !== '';
 
 const formatRules = ({ config, request, missingRules }: Review): readonly Line[] => {
   if (request.export === undefined || missingRules.some(({ direction }) => direction === 'egress'))
