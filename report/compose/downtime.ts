@@ -1,3 +1,4 @@
+import { minuteMs } from '../../functions/shared/time.ts';
 import type { Downtime } from '../contract.ts';
 import { formatElapsed, toIsoString } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
@@ -63,10 +64,20 @@ export const getInjectedDowntime = (record: RunRecord): Downtime | undefined => 
   return until === undefined ? undefined : { who: 'Clients', by: 'run', from: fence.raisedAt, until };
 };
 
-/** Returns when the downtime of a move began. `main` is the report's run, which may be the move's game day. */
-export const getDowntimeStart = (move: RunFacts, main: RunRecord): number | undefined => {
-  const writePause = move.run?.mode === 'switchover' ? undefined : getInjectedDowntime(main);
-  return writePause ? Date.parse(writePause.from) : getWriteInterruption(move)?.from;
+/** The checks run once a minute, and a check that gets no response can take another minute. */
+export const maxDetectionMs = 2 * minuteMs;
+
+/**
+ * Returns the earliest time at which a move's downtime can have begun. `main` is the report's run, which may be the
+ * move's game day. A good check shows only that data arrived since the one before, and the recovery point dates it.
+ */
+export const getEarliestStart = (move: RunFacts, main: RunRecord): number | undefined => {
+  const from = getWriteInterruption(move)?.from;
+  if (move.run?.mode === 'switchover') return from;
+  const writePause = getInjectedDowntime(main);
+  if (writePause) return Date.parse(writePause.from);
+  const { recoveryPoint = 0 } = { ...move.outcome };
+  return from && Math.min(from, Math.max(from - maxDetectionMs, new Date(recoveryPoint).getTime()));
 };
 
 const toTimeRange = (from: number, to: number | undefined): Pick<Downtime, 'from' | 'until'> => ({

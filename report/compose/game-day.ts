@@ -53,7 +53,7 @@ export const buildGameDayVerdict = (
       ),
       ...(report.outage && !state?.movedAway?.isMoved ? [describeOutagePhases(report.outage)] : []),
       ...(waits.length > 0
-        ? [[describeWriteDowntime(waits), ...describeServiceDowntimes(serviceWaits, 'the write pause')].join(' ')]
+        ? [[describeWriteDowntime(waits), ...describeServiceDowntimes(serviceWaits)].join(' ')]
         : []),
       ...(loss.verdict === 'nothing-moved'
         ? []

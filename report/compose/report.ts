@@ -7,7 +7,7 @@ import { buildDecision } from './decision.ts';
 import {
   downtimeFigureName,
   findLongestMeasuredDowntime,
-  getDowntimeStart,
+  getEarliestStart,
   getLongestDowntimeMs,
   listWriteDowntimes,
 } from './downtime.ts';
@@ -40,7 +40,7 @@ export const composeReport = (source: Source): Report => {
   const requests = isGameDay ? runs.flatMap(listRunApprovals) : listOutageApprovals(mainRun, otherRuns);
   const serviceWaits = runs
     .filter(getPrimaryChange)
-    .flatMap((move) => findServiceDowntime({ ...source, run: move.record }, getDowntimeStart(move, run)));
+    .flatMap((move) => findServiceDowntime({ ...source, run: move.record }, getEarliestStart(move, run)));
   const effects = { loss, waits: downtimes, serviceWaits, requests, dnsTarget };
   const stages = isGameDay
     ? listGameDayStages(run, otherRuns)

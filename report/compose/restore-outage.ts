@@ -1,12 +1,11 @@
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { ClusterInUse, RestoreReport } from '../../functions/contract/restore.ts';
-import { minuteMs } from '../../functions/shared/time.ts';
 import { getTargetHost } from '../../functions/state/published-parameter.ts';
 import type { Downtime, Figure, Report, Stage, TimelineEvent } from '../contract.ts';
 import { formatClockTime, formatElapsed, toIsoString } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
-import { describeAffectedClients, downtimeFigureName, formatDowntimeEvent } from './downtime.ts';
+import { describeAffectedClients, downtimeFigureName, formatDowntimeEvent, maxDetectionMs } from './downtime.ts';
 import { getClusterReadyTime, parseRestoreRun } from './restore.ts';
 import { buildServiceDowntimeFigure, describeServiceDowntimes, findServiceDowntime } from './service-downtime.ts';
 import { getLastRestartTime } from './services.ts';
@@ -63,7 +62,7 @@ const buildOutageParts = (source: Source): OutageSections => {
       [
         ...describeDowntime(outage),
         ...(outage.isStartKnown && !source.observed ? [measurementCaveat] : []),
-        ...describeServiceDowntimes(serviceWaits, 'that earliest start'),
+        ...describeServiceDowntimes(serviceWaits),
       ].join(' '),
       ...cause,
     ],
@@ -75,8 +74,6 @@ const buildOutageParts = (source: Source): OutageSections => {
   };
 };
 
-/** The checks run once a minute, and a check that gets no response can take another minute. */
-const maxDetectionMs = 2 * minuteMs;
 const measurementCaveat =
   'This is measured from the first failed health check. The outage may have begun up to two minutes earlier.';
 

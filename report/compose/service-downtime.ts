@@ -29,14 +29,11 @@ const explainUnknownEnd = (service: ServiceRestarts): string | undefined => {
 };
 
 /** Describes each of these periods in one sentence. */
-export const describeServiceDowntimes = (
-  downtimes: readonly ServiceDowntime[],
-  start = "the start of the cache's downtime",
-): readonly string[] =>
+export const describeServiceDowntimes = (downtimes: readonly ServiceDowntime[]): readonly string[] =>
   downtimes.map((downtime) =>
     'reason' in downtime
       ? `The write downtime of the ECS services in ${downtime.region} is unknown, because ${downtime.reason}.`
-      : `The write downtime of the ECS services in ${downtime.region} was ${formatBound(getLengthMs(downtime))}, from ${start} until their last old task had stopped.`,
+      : `The write downtime of the ECS services in ${downtime.region} was ${formatBound(getLengthMs(downtime))}, from the earliest time that writes can have stopped until their last old task had stopped.`,
   );
 
 /** Builds the figure for the longest of these periods. It is not known if any of them is unknown. */

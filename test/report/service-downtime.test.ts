@@ -32,14 +32,26 @@ const read = (source: Source) => {
   return { sentence: verdict.sentences.find((text) => /downtime/.test(text)), figure, serviceWaits, waits };
 };
 
-test("the services' downtime lasts from the last good check until the last restart in the new primary's Region", () => {
+test("the services' downtime lasts from the last replicated write until the last restart in the new primary's Region", () => {
   const services = [servicesIn(west, restart(43, 200), restart(43, 238.2)), servicesIn(east, restart(60, 590))];
   expect(read(aSource({ services }))).toMatchObject({
-    sentence: expect.stringMatching(/^The cache .* about 46 s\. .* ECS services in us-west-2 was at most 4 min 1 s,/),
-    figure: { value: 'at most 4 min 1 s' },
-    serviceWaits: [{ region: west, from: iso(-2), until: iso(238.2) }],
+    sentence: expect.stringMatching(/^The cache .* about 46 s\. .* ECS services in us-west-2 was at most 4 min 2 s,/),
+    figure: { value: 'at most 4 min 2 s' },
+    serviceWaits: [{ region: west, from: iso(-3), until: iso(238.2) }],
     waits: [{ from: iso(-2), until: iso(44) }],
   });
+});
+
+test.each([
+  ['is unknown', undefined, -122],
+  ['is long before the outage', iso(-900), -122],
+  ['is after the last good check', iso(5), -2],
+])('if the recovery point %s, the bound starts at most two minutes before that check', (_, recoveryPoint, from) => {
+  const source = aSource({
+    services: [servicesIn(west, restart(43, 200))],
+    run: { ...run, output: { ...outcome, recoveryPoint } },
+  });
+  expect(read(source).serviceWaits).toMatchObject([{ from: iso(from) }]);
 });
 
 test('a bound of more than an hour is rounded up to the minute', () => {
@@ -79,7 +91,7 @@ test("a game day gives the services' downtime for each move, and the longest as 
   const versions = day.published[east] ?? [];
   const services = [servicesIn(west, restart(9, 60)), servicesIn(east, restart(79, 90))];
   expect(read({ ...day, services, published: { [east]: versions, [west]: versions } })).toMatchObject({
-    sentence: expect.stringMatching(/us-west-2 was at most 53 s, from the write pause.* us-east-1 was at most 13 s/),
+    sentence: expect.stringMatching(/us-west-2 was at most 53 s,.* us-east-1 was at most 13 s/),
     figure: { value: 'at most 53 s', note: expect.stringContaining('the longest') },
   });
 });
