@@ -1,3 +1,4 @@
+import { minuteMs } from '../../functions/shared/time.ts';
 import type { Downtime } from '../contract.ts';
 import { formatElapsed, toIsoString } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
@@ -37,6 +38,10 @@ export const listWriteDowntimes = (runs: readonly RunFacts[], { run, observed }:
 export const describeAffectedClients = (isDnsLate: boolean): string =>
   isDnsLate ? 'Clients that read Parameter Store' : 'Clients';
 
+/** Names a downtime in the timeline. */
+export const formatDowntimeEvent = (who: Downtime['who']): string =>
+  who === describeAffectedClients(false) ? 'The cache is unavailable for writes' : `${who} cannot write`;
+
 /** The run measures downtime at its own Region's parameter. Other Regions and DNS may be updated later. */
 export const describeOtherClients = (facts: RunFacts, [downtime]: readonly Downtime[]): readonly string[] => {
   const { run, check, record } = facts;
@@ -59,6 +64,22 @@ export const getInjectedDowntime = (record: RunRecord): Downtime | undefined => 
   return until === undefined ? undefined : { who: 'Clients', by: 'run', from: fence.raisedAt, until };
 };
 
+/** The checks run once a minute, and a check that gets no response can take another minute. */
+export const maxDetectionMs = 2 * minuteMs;
+
+/**
+ * Returns the earliest time at which a move's downtime can have begun. `main` is the report's run, which may be the
+ * move's game day. A good check shows only that data arrived since the one before, and the recovery point dates it.
+ */
+export const getEarliestStart = (move: RunFacts, main: RunRecord): number | undefined => {
+  const from = getWriteInterruption(move)?.from;
+  if (move.run?.mode === 'switchover') return from;
+  const writePause = getInjectedDowntime(main);
+  if (writePause) return Date.parse(writePause.from);
+  const { recoveryPoint = 0 } = { ...move.outcome };
+  return from && Math.min(from, Math.max(from - maxDetectionMs, new Date(recoveryPoint).getTime()));
+};
+
 const toTimeRange = (from: number, to: number | undefined): Pick<Downtime, 'from' | 'until'> => ({
   from: toIsoString(from),
   ...(to !== undefined && { until: toIsoString(to) }),
@@ -75,7 +96,7 @@ export const getLongestDowntimeMs = (downtimes: readonly Downtime[]): number | u
     : Math.max(...knownDurations);
 };
 
-/** Describes in one sentence how long clients could not write. */
+/** Describes the downtime in one sentence. A run observes only the cache, and not when applications write again. */
 export const describeWriteDowntime = (downtimes: readonly Downtime[]): string => {
   const [first] = downtimes;
   const longest = getLongestDowntimeMs(downtimes);
@@ -84,7 +105,7 @@ export const describeWriteDowntime = (downtimes: readonly Downtime[]): string =>
   if (!first || longest === undefined) return 'The write downtime is unknown.';
   if (first.by === 'clients') return `Clients could not write for up to ${formatElapsed(longest)}.`;
   const durations = downtimes.map((downtime) => `for about ${formatElapsed(getLongestDowntimeMs([downtime]) ?? 0)}`);
-  return `Clients could not write ${durations.join(', and again ')}.`;
+  return `The cache was unavailable for writes ${durations.join(', and again ')}.`;
 };
 
 /** Returns the longest downtime that the clients measured themselves. */
