@@ -32,7 +32,7 @@ export const deferResolutions = (
   const incidents: readonly string[] = [...listAwaitingIncidents(previous), ...deferred];
   const resolvesKeys = page.resolvesKeys?.filter((key) => !incidents.includes(key));
   if (deferred.length === 0) return { page: { ...page, resolvesKeys } };
-  const note = `The outage's incident stays open until the listed ECS services in ${page.region} have restarted, for about ${formatDuration(maxServiceWaitMs)} at most.`;
+  const note = `The outage's incident stays open until the listed ECS services in ${page.region} run with the new endpoint, for about ${formatDuration(maxServiceWaitMs)} at most.`;
   return {
     page: { ...page, resolvesKeys, facts: [...page.facts, note] },
     awaitingServices: { incidents, since: now.toISOString() },

@@ -166,7 +166,7 @@ const detectIgnoredOutage = ({ observation, assessment, isLocked }: PlannedPass,
     details: formatReconcileEvidence(evidence),
     requests: [
       guardFailures.length > 0
-        ? buildOverrideRequest(region, override, { isOutage: true })
+        ? buildOverrideRequest(region, override, { isOutage: true, evidence })
         : { label: `To fail over to ${region}`, purpose: 'EndOutage', region, input: { datastore } },
     ],
     ...(alternative && { action: describeStepIfAny(alternative), requests: [] }),

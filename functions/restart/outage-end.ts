@@ -1,3 +1,4 @@
+import { formatServiceName } from '../contract/ecs-services.ts';
 import type { Outage } from '../contract/journal.ts';
 import type { Page } from '../contract/page.ts';
 import type { ListedService } from '../contract/protected-caches.ts';
@@ -37,18 +38,24 @@ export const planOutageEnd = ({
   const haveRestarted = services.every(
     (service) => published && usesCurrentEndpoint(evaluateServiceState(record, { service, published, now })),
   );
+  // A service without tasks has nothing to restart, but it does not write either.
+  const hasTasks = services.some((service) => {
+    const { isIdle, isStarting } = { ...record?.services[formatServiceName(service)] };
+    return !isIdle && !isStarting;
+  });
+  const isOver = haveRestarted && hasTasks;
   const waitedMs = getTimestampAgeMs(since, now.getTime());
-  if (!haveRestarted && waitedMs < maxServiceWaitMs) return undefined;
+  if (!isOver && waitedMs < maxServiceWaitMs) return undefined;
   return {
     kind: 'over',
     datastore: cache,
     region,
     clients: { state: 'unchecked' },
-    ...(haveRestarted
+    ...(isOver
       ? { headline: 'ECS services restarted', summary: `The listed ECS services in ${region} have the new endpoint.` }
       : {
           headline: 'check the ECS services',
-          summary: `After ${formatDuration(maxServiceWaitMs)}, the listed ECS services in ${region} are not known to have the new endpoint.`,
+          summary: `After ${formatDuration(maxServiceWaitMs)}, the listed ECS services in ${region} are not known to be running with the new endpoint.`,
           action: 'Check their deployments in ECS.',
         }),
     facts: [],

@@ -21,9 +21,6 @@ interface AccessPoliciesProps {
   readonly roles?: TeamRoles | undefined;
 }
 
-/** The Parameter Store console shows a parameter's tags, and deletes a selection of parameters with one call. */
-const consoleParameterActions = ['ssm:ListTagsForResource', 'ssm:DeleteParameters'];
-
 /** The workflows that operators can start in this Region. */
 const listOperatorWorkflows = (context: RegionContext): readonly string[] => [
   ...(context.config.backupsOnly ? [] : [names.stateMachine]),
@@ -61,7 +58,8 @@ export class AccessPolicies extends Construct {
           'ssm:GetParameter',
           'ssm:PutParameter',
           'ssm:DeleteParameter',
-          ...(hasRoom(context) ? consoleParameterActions : []),
+          // The console deletes with this call: https://github.com/iann0036/AWSConsoleRecorder/blob/master/bg.js
+          ...(hasRoom(context) ? ['ssm:DeleteParameters'] : []),
         ],
         resources: operatorParameters,
       },

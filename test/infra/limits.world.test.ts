@@ -237,7 +237,6 @@ test.each([
       [
         ['PeopleReader', 'states:DescribeStateMachine', arn('states', `stateMachine:${machine}`)],
         ['PeopleReader', 'states:DescribeStateMachineForExecution', arn('states', `execution:${machine}:a-run`)],
-        ['PeopleOperator', 'ssm:ListTagsForResource', arn('ssm', `parameter/failover/sessions/${parameter}`)],
         ['PeopleOperator', 'ssm:DeleteParameters', arn('ssm', `parameter/failover/sessions/${parameter}`)],
       ].map(([holder = '', action = '', resource = '']) => holderOf(holder).may({ action, resources: [resource] }));
     expect(listAllowed('restore', 'switch')).toEqual([may, may, may, may]);

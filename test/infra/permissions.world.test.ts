@@ -245,13 +245,7 @@ test('operators who may start runs may not approve them, and vice versa', () => 
         },
         {
           Effect: 'Allow',
-          Action: [
-            'ssm:GetParameter',
-            'ssm:PutParameter',
-            'ssm:DeleteParameter',
-            'ssm:ListTagsForResource',
-            'ssm:DeleteParameters',
-          ],
+          Action: ['ssm:GetParameter', 'ssm:PutParameter', 'ssm:DeleteParameter', 'ssm:DeleteParameters'],
           Resource: [parameter('switch'), parameter('acknowledged')],
         },
         // For `gdf ready --page`.

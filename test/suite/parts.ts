@@ -12,6 +12,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/faults/faults.test.ts',
   ],
   'Further simulated cases. Each plays long stories, or needs stacks of its own.': [
+    'test/simulation/awaiting-services.test.ts',
     'test/simulation/backup-all.test.ts',
     'test/simulation/backup-tasks.test.ts',
     'test/simulation/backup-worth.test.ts',
@@ -56,6 +57,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/terminal.test.ts',
     'test/simulation/two-commands.test.ts',
     'test/simulation/two-deployments.test.ts',
+    'test/simulation/two-primaries.test.ts',
     'test/simulation/unconfirmed.test.ts',
     'test/simulation/url.test.ts',
     'test/simulation/watched-cache.test.ts',

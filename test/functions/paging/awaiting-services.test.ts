@@ -58,12 +58,12 @@ test.each([2, 12])(
 );
 
 const published = recordOf(west, 5);
-const plan = (state: 'rolling' | 'follows' | undefined, minutes: number) => {
+const plan = (state: 'rolling' | 'follows' | undefined, minutes: number, more = {}) => {
   const at = instant(now);
   const record = state && {
     ...{ installation: '1', untold: [], standing: {} },
     hosts: { sessions: { address: getTaskAddress(published), changedAt: at, publishedAt: at } },
-    services: { 'production/web': { restart: { caches: ['sessions'], changedAt: at, state, at } } },
+    services: { 'production/web': { restart: { caches: ['sessions'], changedAt: at, state, at }, ...more } },
   };
   const services = [{ cluster: 'production', service: 'web', caches: ['sessions'] as const }];
   const wait = { cache: 'sessions', region: west, outage: after, since: at, services, published, record };
@@ -78,4 +78,8 @@ test.each([
 ] as const)('with a restart in the state %s, the message after %d minutes is: %s', (state, minutes, headline) => {
   const { headline: actual, resolvesKeys } = { ...plan(state, minutes) };
   expect([actual, resolvesKeys]).toEqual([headline, headline && ['ALARM']]);
+});
+
+test.each([{ isIdle: true }, { isStarting: true }])('a service with %j has not ended the outage', (tasks) => {
+  expect(plan('follows', 3, tasks)).toBeUndefined();
 });
