@@ -1,6 +1,8 @@
 import { type Advice, advice, machineName } from '../contract/advice.ts';
 import type { Config } from '../contract/config.ts';
+import { isDryRun } from '../contract/execution.ts';
 import type { Incident } from '../contract/journal.ts';
+import type { PageRequest } from '../contract/message.ts';
 import { names } from '../contract/names.ts';
 import { namePlaceholder, reasonPlaceholder } from '../contract/placeholders.ts';
 import type { RunState } from '../contract/run-state.ts';
@@ -33,3 +35,17 @@ export const describeIgnoredOverride = ({ run, assessment }: RunState): string |
   assessment && assessment.decision.objections.length > 0 && isOverrideIgnored(run, assessment.evidence)
     ? `The override was not applied, because the primary may be serving its clients. To fail over anyway, replace ${namePlaceholder} and ${reasonPlaceholder}.`
     : undefined;
+
+/** A manual run ignores the automation switch, so nothing else in a dry run confirms a pause. */
+export const describePause = ({ run, assessment }: RunState): string | undefined =>
+  isDryRun(run) && assessment?.evidence.automation === 'off'
+    ? `Automation is off in ${assessment.evidence.here}.`
+    : undefined;
+
+/** Returns the switchover that a dry run has found no objection to. */
+export const listPlannedSwitchovers = ({ run, assessment }: RunState): readonly PageRequest[] => {
+  const { datastore, mode, dryRun, fence, allowStaleDns } = run;
+  if (!dryRun || assessment?.decision.action !== 'promote') return [];
+  const region = assessment.evidence.here;
+  return [{ label: `To move the primary to ${region}`, region, input: { datastore, mode, fence, allowStaleDns } }];
+};

@@ -9,7 +9,12 @@ import { type RunState, StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { withSummary } from '../contract/summary.ts';
 import { isOpenRequest } from '../decision/approval.ts';
-import { describeIgnoredOverride, describeOpenRequest } from '../failover/held-run.ts';
+import {
+  describeIgnoredOverride,
+  describeOpenRequest,
+  describePause,
+  listPlannedSwitchovers,
+} from '../failover/held-run.ts';
 import { buildRunOutcome } from '../failover/outcome.ts';
 import { summariseOutcome } from '../failover/summary.ts';
 import { evaluateAvailability } from '../health/availability.ts';
@@ -85,6 +90,7 @@ export const closeIncident =
       describeOpenRequest(state, { incident, approveInConsole, now: clock.now().getTime() }),
       summariseOutcome(output, state),
       describeIgnoredOverride(state),
+      describePause(state),
     ];
     return withSummary(sentences.flatMap((sentence) => (sentence ? print(config, sentence) : [])).join(' '), output);
   };
@@ -168,7 +174,9 @@ const pageOutcome = async (
       const now = ports.clock.now().getTime();
       const isGameDay = isGameDayPausing(incident.gameDayPause, now);
       const openRequest = describeOpenRequest(state, { incident, approveInConsole, now });
-      return buildRunOutcomePage({ ...facts, availability, outage: outageStart, isGameDay, openRequest });
+      const page = buildRunOutcomePage({ ...facts, availability, outage: outageStart, isGameDay, openRequest });
+      // gdf prints the same page, but its user only has to repeat the command.
+      return { ...page, requests: [...(page.requests ?? []), ...listPlannedSwitchovers(state)] };
     },
   });
 };

@@ -1,3 +1,4 @@
+import { mayPrimaryBeServing } from '../../functions/decision/partition.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import type { Downtime } from '../contract.ts';
 import { formatElapsed, toIsoString } from '../format.ts';
@@ -46,10 +47,18 @@ export const formatDowntimeEvent = (who: Downtime['who']): string =>
 export const describeOtherClients = (facts: RunFacts, [downtime]: readonly Downtime[]): readonly string[] => {
   const { run, check, record } = facts;
   if (downtime?.by !== 'run') return [];
+  const evidence = facts.assessment?.evidence;
+  const partitionNote =
+    evidence && mayPrimaryBeServing(evidence)
+      ? [`Clients in ${evidence.roles.primary} may have kept writing there.`]
+      : [];
   const otherLocations = run?.mode === 'switchover' || check?.isAhead ? `outside ${record.region}` : undefined;
   if (getDnsFailure(facts))
-    return [`DNS clients waited longer${otherLocations ? `, and clients ${otherLocations} may have too` : ''}.`];
-  return otherLocations ? [`Clients ${otherLocations} may have waited longer.`] : [];
+    return [
+      ...partitionNote,
+      `DNS clients waited longer${otherLocations ? `, and clients ${otherLocations} may have too` : ''}.`,
+    ];
+  return otherLocations ? [...partitionNote, `Clients ${otherLocations} may have waited longer.`] : partitionNote;
 };
 
 /**

@@ -86,7 +86,8 @@ test('all advice targets its own deployment, and gdf accepts its commands', asyn
   const [advice, directed] = [collectAdvice(demo), collectAdvice(staging)];
   expect(misdirectedIn(advice).length).toBeGreaterThan(20);
   expect(misdirectedIn(directed)).toEqual([]);
-  expect(directed.match(/^\{.*/gm)).toEqual(advice.match(/^\{.*/gm));
+  // Some inputs depend on the kind of cache, and the copy has other caches than the pages.
+  expect(collectAdvice({ ...demo, name: 'staging' }).match(/^\{.*/gm)).toEqual(advice.match(/^\{.*/gm));
   for (const line of new Set(directed.match(/^gdf .*/gm)))
     expect(await parseOnly(line)).toMatchObject({ deployment: 'staging' });
 });

@@ -30,7 +30,7 @@ test('in a partition, nothing with a placeholder promotes, and each refusal says
     await untilApprovalRequested(stage);
     const { overrideWith } = await paste(stage, request);
     for (const subject of [/^APPROVE/, /^HELD/])
-      expect(lastPage(stage, subject)).toMatch(/must replace the placeholders/);
+      expect(lastPage(stage, subject)).toMatch(/replace any placeholder first/);
 
     for (const edit of [{}, { requestedBy: 'ada' }, { reason: 'the writers are stopped' }])
       expect(await paste(stage, { ...overrideWith, ...edit })).toMatchObject({
@@ -49,6 +49,10 @@ test('in a partition, nothing with a placeholder promotes, and each refusal says
 
     const edited = { ...overrideWith, requestedBy: 'ada', reason: 'the writers are stopped' };
     expect(await paste(stage, edited)).toMatchObject({ outcome: 'lossy' });
+    expect(lastPage(stage, /FAILED OVER/)).toMatch(/writes were interrupted for at most/);
+    expect((await gdf('gdf report sessions --json')).result).toMatch(
+      /Clients in us-east-1 may have kept writing there/,
+    );
   }));
 
 test('after the loss of a Region, a held run points to the open request, and an unedited override promotes', () =>
@@ -89,4 +93,14 @@ test('the inputs in the list of remaining tasks, and in the outputs, bring a res
     const [{ input, region, stateMachine }] = prepared.nextRuns;
     expect(await paste(stage, input, { workflow: stateMachine, region })).toMatchObject({ outcome: 'published' });
     expect(catalog.see.published(home)?.primaryRegion).toBe(home);
+  }));
+
+test("a switchover's dry run gives the real input, and warns that the services in its Region have no tasks", () =>
+  told({ ...initDefaults, ecsServices: true }, async (stage) => {
+    stage.ecs.change(stage.ecs.web(away), { desiredCount: 0 });
+    await stage.advance(5 * minuteMs);
+    await paste(stage, { ...request, mode: 'switchover', dryRun: true });
+    expect(lastPage(stage, /^DRY RUN/)).toMatch(/ECS services in us-west-2 have no tasks/);
+    const [input = {}] = inputsIn(lastPage(stage, /^DRY RUN/));
+    expect(await paste(stage, input)).toMatchObject({ outcome: 'lossless' });
   }));

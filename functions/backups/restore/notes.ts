@@ -149,7 +149,7 @@ const wordings = {
     { severity: 'warning' },
     { backup: text },
     ({ backup }) =>
-      `If ${backup} was deleted in the last 7 days, S3 still has its files. To recover them, see docs/backups.md#recover-a-deleted-backup`,
+      `A new backup takes a few minutes to reach the other Region. If ${backup} was deleted in the last 7 days, S3 still has its files. To recover them, see docs/backups.md#recover-a-deleted-backup`,
   ),
   OtherBackups: define(
     { severity: 'routine' },

@@ -7,6 +7,7 @@ import type { Adapter, Runtime } from '../../middleware/runtime.ts';
 import type { IncidentStore, Pager } from '../../ports.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import {
+  describeIdleServices,
   describeUnreachableJournal,
   listMovingCaches,
   listRestartBlockers,
@@ -66,7 +67,10 @@ const connect = (
     const blockers =
       !item || item.outcome === 'dark' ? [describeUnreachableJournal(region)] : listRestartBlockers(uses, record);
     const splitWarning = getSplitWarning(config, getRecordedLocations(record), getOfferedCutover(page));
-    return withRestartBlockers(splitWarning ? { ...page, facts: [splitWarning, ...page.facts] } : page, blockers);
+    return withRestartBlockers(splitWarning ? { ...page, facts: [splitWarning, ...page.facts] } : page, [
+      ...blockers,
+      ...describeIdleServices(page, uses, record),
+    ]);
   };
   const port = createPager({
     clock,

@@ -48,6 +48,17 @@ export const listRestartBlockers = (
     })),
   );
 
+/** Warns before a cutover to the Region of these services, if all of them are scaled to zero. */
+export const describeIdleServices = (
+  { move }: Page,
+  uses: readonly ServiceUse[],
+  record: RestartRecord | undefined,
+): readonly string[] =>
+  move?.stage === 'offered' &&
+  uses.every(({ region, service }) => region === move.to && record?.services[service]?.isIdle)
+    ? [`The listed ECS services in ${move.to} have no tasks. Scale them up if that Region must serve traffic.`]
+    : [];
+
 /** `Restart` records each call in the journal before it makes it. */
 export const describeUnreachableJournal = (region: Region): string =>
   `The journal (DynamoDB) in ${region} did not respond. While it is failing, the ECS services there are not restarted automatically.`;

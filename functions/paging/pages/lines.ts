@@ -238,7 +238,7 @@ export const buildOverrideRequest = (
 /** Ends the label of an override or an approval that would not work as it is printed. */
 export const formatPlaceholderRule = (waivedGuards: unknown, evidence: Evidence | undefined): string =>
   Array.isArray(waivedGuards) && waivedGuards.length > 0 && evidence && mayPrimaryBeServing(evidence)
-    ? ' (the primary may be serving its clients, so you must replace the placeholders)'
+    ? ' (the primary may be serving its clients, so replace any placeholder first)'
     : '';
 
 /** Operators copy a command without reading the advice above it, so its label repeats the step's condition. */

@@ -19,7 +19,7 @@ import type { PageMove } from '../../contract/page.ts';
 import { anonymousApprover } from '../../contract/placeholders.ts';
 import type { Region } from '../../contract/region.ts';
 import { getLastPromotionCheck, type RunState } from '../../contract/run-state.ts';
-import { mayBePartition } from '../../decision/partition.ts';
+import { mayBePartition, mayPrimaryBeServing } from '../../decision/partition.ts';
 import { describeIgnoredOverride } from '../../failover/held-run.ts';
 import { getLossAtPromotion, hasEvidenceOfLoss } from '../../failover/outcome.ts';
 import { buildSwitchoverOverride } from '../../failover/override.ts';
@@ -452,13 +452,16 @@ const describeLossBeforeAdoption = (result: Outcome, state: RunState): Advice[] 
   return [withStatement('LossOpen', `${promotionNote} Writes that had not replicated by then may be lost.`)];
 };
 
+const mayHaveServed = (evidence: Evidence | undefined): boolean =>
+  evidence !== undefined && (wasWritable(evidence) || mayPrimaryBeServing(evidence));
+
 const formatImpact = (result: Outcome, state: RunState): Advice[] => {
   const { outcome, rpoBoundMs, recoveryPoint, region } = result;
   if (outcome === 'adopted') return describeLossBeforeAdoption(result, state);
   return [
     // An old primary that was still available keeps accepting writes until it is demoted, so the measured time is an
     // upper bound.
-    formatDowntime(result, wasWritable(state.assessment?.evidence) ? 'at most' : 'about'),
+    formatDowntime(result, mayHaveServed(state.assessment?.evidence) ? 'at most' : 'about'),
     rpoBoundMs === undefined
       ? withStatement('LossOpen', 'An unknown number of acknowledged writes may be lost.')
       : advice`About ${formatTaggedDuration('LostLastMs', rpoBoundMs)} of acknowledged writes may be lost.`,

@@ -85,7 +85,7 @@ const listMoveSteps = (
       workflow: names.backup,
       inputs: caches.map((cache) => ({ cache, fromPrimary: true })),
     }),
-    ...formatRuns('To restore that backup without moving the clients yet', {
+    ...formatRuns('To restore that backup by name, without moving the clients yet', {
       workflow: names.restore,
       region,
       inputs: caches.map((cache) => ({ cache, backup: 'BACKUP NAME', keepClients: true })),

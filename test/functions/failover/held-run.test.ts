@@ -2,7 +2,12 @@ import { expect, test } from '@jest/globals';
 import { print } from '../../../functions/contract/advice.ts';
 import type { Incident } from '../../../functions/contract/journal.ts';
 import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
-import { describeIgnoredOverride, describeOpenRequest } from '../../../functions/failover/held-run.ts';
+import {
+  describeIgnoredOverride,
+  describeOpenRequest,
+  describePause,
+  listPlannedSwitchovers,
+} from '../../../functions/failover/held-run.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import { aRun, arnOf, claimBy } from '../../support/run.ts';
 import { ago, instant, now } from '../../support/sessions.ts';
@@ -40,4 +45,26 @@ test('a run explains its placeholders only if they held it', () => {
   const unedited = { ...run, requestedBy: 'YOUR NAME' };
   expect(describeIgnoredOverride({ run: unedited, assessment })).toMatch(/replace YOUR NAME and YOUR REASON/);
   expect(describeIgnoredOverride({ run, assessment })).toBeUndefined();
+});
+
+test('only a dry run says that automation is off', () => {
+  const assessment = assessmentOf({ automation: 'off' });
+  const dryRun = aRun({ mode: 'dry-run' });
+  expect(describePause({ run: dryRun, assessment })).toBe('Automation is off in us-west-2.');
+  expect([describePause({ run, assessment }), describePause({ run: dryRun, assessment: assessmentOf() })]).toEqual([
+    undefined,
+    undefined,
+  ]);
+});
+
+test("a switchover's dry run offers the same switchover, unless it would be held", () => {
+  const dryRun = aRun({ mode: 'switchover', dryRun: true, fence: false });
+  expect(listPlannedSwitchovers({ run: dryRun, assessment: assessmentOf() })).toEqual([
+    {
+      label: 'To move the primary to us-west-2',
+      region: 'us-west-2',
+      input: { datastore: 'sessions', mode: 'switchover', fence: false },
+    },
+  ]);
+  expect(listPlannedSwitchovers({ run: dryRun, assessment: assessmentOf({ badSince: undefined }) })).toEqual([]);
 });

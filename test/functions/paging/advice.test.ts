@@ -245,7 +245,7 @@ test('after a failover, the page advises checking the old primary unless it was 
       }),
     ).action;
   expect(todoWith(evidence)).toEqual(saying(/^Restart your applications/));
-  expect(printed(todoWith({ ...evidence, confirmations: [] }))).toContain('keep writers away');
+  expect(printed(todoWith({ ...evidence, confirmations: [] }))).toContain('still write to the old primary');
 });
 
 test('a replaced primary offers its override only for the loss of its successor', () => {

@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { Page, PageMove } from '../../../functions/contract/page.ts';
 import type { ServiceRecord } from '../../../functions/contract/restarts.ts';
 import {
+  describeIdleServices,
   describeRestartBlockers,
   listMovingCaches,
   listRestartBlockers,
@@ -59,4 +60,15 @@ test('a page about several caches names a blocker once', () =>
 test('many blockers take two lines', () => {
   const findings = ['a', 'b', 'c'].map((detail) => ({ ...missing, detail }));
   expect(render('done', findings)).toContain('us-west-2: a.\nThere are 2 more RestartWouldFail findings.');
+});
+
+test.each<[PageMove, ServiceRecord, number]>([
+  [{ stage: 'offered', to: west }, { isIdle: true }, 1],
+  [{ stage: 'offered', to: west }, {}, 0],
+  [{ stage: 'offered', to: 'us-east-1' }, { isIdle: true }, 0],
+  [{ stage: 'done', to: west }, { isIdle: true }, 0],
+])('the cutover %j with the service %j has %i warnings that it has no tasks', (move, service, count) => {
+  const uses = listServiceUses(config, { region: west, caches: ['sessions'] });
+  const record = aNote({ services: { 'production/web': service } });
+  expect(describeIdleServices({ move } as Page, uses, record)).toHaveLength(count);
 });
