@@ -239,8 +239,8 @@ test.each([
         ['PeopleReader', 'states:DescribeStateMachineForExecution', arn('states', `execution:${machine}:a-run`)],
         ['PeopleOperator', 'ssm:DeleteParameters', arn('ssm', `parameter/failover/sessions/${parameter}`)],
       ].map(([holder = '', action = '', resource = '']) => holderOf(holder).may({ action, resources: [resource] }));
-    expect(listAllowed('restore', 'switch')).toEqual([may, may, may, may]);
-    expect(listAllowed('payroll', 'endpoint')).toEqual([false, false, false, false]);
+    expect(listAllowed('restore', 'switch')).toEqual([may, may, may]);
+    expect(listAllowed('payroll', 'endpoint')).toEqual([false, false, false]);
     const mayList = (region: string) =>
       holderOf('PeopleReader').call('ssm:DescribeParameters', {}, region).verdict.allowed;
     expect([mayList('us-east-1'), mayList('eu-west-1')]).toEqual([may, false]);
