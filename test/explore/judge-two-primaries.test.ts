@@ -22,6 +22,7 @@ test.each<[when: string, kinds: string[], alerts: SeenAlert[], StoryOverrides]>(
   ['are not paged', ['no incident'], [], replaced()],
   ['have only another incident', ['no incident'], incident(9, 23), replaced()],
   ['are paged late', ['no incident'], paged(14, 23), replaced()],
+  ['are the clusters of a backed-up cache', [], [], { ...replaced(), isCache: true }],
   ['are hidden from the witness', [], [], unwitnessed],
   [
     'are paged for a lost Region',

@@ -27,10 +27,11 @@ interface Pair {
 /**
  * If a replaced primary keeps acknowledging writes, and the witness reaches it while the new primary cannot, the new
  * primary's Region has a `TwoPrimaries` incident open within seven minutes. A switchover and a separation have their
- * own pages, and a Region that has lost its journal may not know whom it replaced.
+ * own pages, and a Region that has lost its journal may not know whom it replaced. A backed-up cache has no primary
+ * to replace: `stray-writes-are-reported.ts` judges the writes to its old cluster.
  */
 export const twoPrimariesArePaged = (story: Story): readonly Finding[] =>
-  story.regions
+  (story.isCache ? [] : story.regions)
     .flatMap((from) => story.regions.map((to) => ({ from, to })))
     .flatMap((pair) => {
       const isVisible = (look: Snapshot | undefined) => look !== undefined && showsTwoPrimaries(story, look, pair);
