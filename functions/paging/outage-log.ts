@@ -99,6 +99,9 @@ const maxEndPageDelayMs = 5 * minuteMs;
 export const isEndPending = (outage: Outage, now: number): boolean =>
   outage.servedSince !== undefined && now - Date.parse(outage.servedSince) < maxEndPageDelayMs && !wasEndPaged(outage);
 
+const isAwaiting = (outage: Outage): boolean =>
+  outage.awaitingServices !== undefined || isAwaitingReplacedRegion(outage);
+
 const beginOutage = (previous: Outage | undefined, { since, now }: { since: number; now: number }): Outage => {
   const availableMs = previous?.servedSince === undefined ? 0 : now - Date.parse(previous.servedSince);
   // Without its end page, an outage would count the recurrence as already paged.
@@ -112,9 +115,9 @@ const beginOutage = (previous: Outage | undefined, { since, now }: { since: numb
     since: toIsoString(since),
     downSince: toIsoString(since),
     // If the old primary has not rejoined yet, carry that state over to the new outage.
-    ...(previous && isAwaitingReplacedRegion(previous)
-      ? { replaced: previous.replaced, told: previous.told.slice(-1) }
-      : { told: [] }),
+    ...(previous && isAwaitingReplacedRegion(previous) && { replaced: previous.replaced }),
+    // A record without any page is deleted on recovery, so one that still awaits something keeps its end page.
+    told: previous && wasEndPaged(previous) && isAwaiting(previous) ? previous.told.slice(-1) : [],
     ...(previous?.incidents && { incidents: previous.incidents }),
     ...(previous?.awaitingServices && { awaitingServices: previous.awaitingServices }),
     revision: (previous?.revision ?? 0) + 1,

@@ -1,7 +1,12 @@
 import { expect, test } from '@jest/globals';
 import { deferResolutions } from '../../../functions/paging/awaiting-services.ts';
 import { getPageAlerts } from '../../../functions/paging/incidents.ts';
-import { recordOutagePage, recordServicesResolved, trackOutage } from '../../../functions/paging/outage-log.ts';
+import {
+  recordOutagePage,
+  recordServicesResolved,
+  trackOutage,
+  wasEndPaged,
+} from '../../../functions/paging/outage-log.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { resolveUnlistedIncidents } from '../../../functions/paging/recoveries.ts';
 import { toOpenEntry } from '../../../functions/paging/route.ts';
@@ -56,6 +61,14 @@ test.each([2, 12])(
     expect(opensKey).toBe(`ALARM/${instant(now)}`);
   },
 );
+
+test('a failed check that is never paged does not make the record forget the incident, and needs no end page', () => {
+  const [failedAt, recoveredAt] = [now + 12 * minuteMs, now + 13 * minuteMs];
+  const failing = trackOutage(after, { isAvailable: false, since: failedAt, now: failedAt });
+  const recovered = trackOutage(failing, { isAvailable: true, since: recoveredAt, now: recoveredAt });
+  expect(recovered).toMatchObject({ awaitingServices });
+  expect(recovered && wasEndPaged(recovered)).toBe(true);
+});
 
 const published = recordOf(west, 5);
 const plan = (state: 'rolling' | 'follows' | undefined, minutes: number, more = {}) => {
