@@ -10,7 +10,7 @@ import { isOpenRequest } from '../decision/approval.ts';
 import { isOverrideIgnored } from '../decision/partition.ts';
 import { formatTime } from '../shared/time.ts';
 
-/* What both the output and the page of a run that changed nothing must say. The console shows nothing else. Pure. */
+/* What gdf would explain after a run that changed nothing, for an operator who has only its output and page. Pure. */
 
 interface RequestContext extends Pick<Config, 'approveInConsole'> {
   readonly incident: Partial<Incident>;
