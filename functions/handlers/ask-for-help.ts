@@ -24,9 +24,28 @@ import { getDatastore } from '../state/observation.ts';
 const hasOperatorResponded = ({ approval, separationApproval }: Partial<RunState>): boolean =>
   approval !== undefined || separationApproval !== undefined;
 
+const PartialState = RunState.partial();
+
+/** The run may have failed because of a malformed member, so that member must not prevent the page too. */
+const dropMalformed = (state: unknown): unknown => {
+  const members = Object(state);
+  const malformed = Object.entries(PartialState.shape).flatMap(([name, schema]) =>
+    schema.safeParse(members[name]).success ? [] : name,
+  );
+  const wellFormed = Object.entries(members).filter(([name]) => !malformed.includes(name));
+  return { ...Object.fromEntries(wellFormed), datastore: members.run?.datastore ?? members.datastore, malformed };
+};
+
 /** Everything that the workflow collected before it failed. If the first state failed, that is only the request. */
 export const AskForHelpInput = z.object({
-  state: RunState.partial().extend({ error: CaughtError, datastore: z.unknown().optional() }),
+  state: z.preprocess(
+    dropMalformed,
+    PartialState.extend({
+      error: CaughtError.default({ Error: 'UnknownError' }),
+      datastore: z.unknown().optional(),
+      malformed: z.array(z.string()).optional(),
+    }),
+  ),
   execution: ExecutionInput,
 });
 

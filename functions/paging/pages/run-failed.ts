@@ -26,7 +26,8 @@ interface RunFailurePageInput {
   readonly error: CaughtError;
   /** The advice for one of the orchestrator's own errors. Other errors have none, and share one runbook section. */
   readonly remedy: Advice | undefined;
-  readonly state: Partial<RunState>;
+  /** `malformed` names the members that were left out because they did not parse. */
+  readonly state: Partial<RunState> & { readonly malformed?: readonly string[] | undefined };
   /** The call that this run recorded in the journal, if any, or `unreadable` if the journal could not be read. */
   readonly intent: Intent | undefined | 'unreadable';
   /** When clients could write again, if the outage has ended. */
@@ -65,6 +66,9 @@ export const buildRunFailurePage = (facts: RunFailurePageInput): Page => {
       ),
       ...listEmptyNodeWarnings(facts),
       ...describeProgress(facts),
+      ...(state.malformed?.length
+        ? [`This page is incomplete, because the run's state is malformed: ${state.malformed.join(', ')}.`]
+        : []),
     ],
     // A denial message contains three ARNs, so it goes in the details.
     details: wasDenied(facts) ? [describeCaughtError(error)] : [],
@@ -295,10 +299,11 @@ const describeProgress = (facts: RunFailurePageInput): Advice[] => {
       `ElastiCache accepted the promotion of ${region} at ${formatTime(state.promotion.calledAt)}.`,
       'The journal has lost its record of that call, so the result is unknown.',
     ];
-  if (!intent) return ['This run did not promote a cluster or publish an endpoint.'];
+  if (!intent) return state.malformed?.length ? [] : ['This run did not promote a cluster or publish an endpoint.'];
   const { to, calledAt, separateCalledAt, verifiedAt, publishedAt } = intent;
   const [parameters, dns] = state.publication ?? [];
-  const parameterStatus = parameters && 'failed' in parameters ? `failed (${parameters.failed.Error})` : 'not changed';
+  const withoutResult = state.malformed?.includes('publication') ? 'unknown' : 'not changed';
+  const parameterStatus = parameters && 'failed' in parameters ? `failed (${parameters.failed.Error})` : withoutResult;
   const epoch = `epoch ${formatEpoch(intent.epoch)}`;
   const testWriteStatus = isOnlyApiLagging(facts.error) ? 'passed' : 'none has passed yet';
   return [
@@ -310,6 +315,6 @@ const describeProgress = (facts: RunFailurePageInput): Advice[] => {
       : []),
     `Test write in ${to}: ${verifiedAt ? `passed at ${formatTime(verifiedAt)}` : testWriteStatus}.`,
     `Parameter: ${publishedAt ? `published at ${formatTime(publishedAt)}` : parameterStatus}.`,
-    `DNS record: ${!dns ? 'not changed' : 'failed' in dns ? `failed (${dns.failed.Error})` : dnsOutcomes[dns.outcome]}.`,
+    `DNS record: ${!dns ? withoutResult : 'failed' in dns ? `failed (${dns.failed.Error})` : dnsOutcomes[dns.outcome]}.`,
   ];
 };

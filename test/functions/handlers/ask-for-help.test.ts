@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals';
 import * as catalogue from '../../../functions/contract/errors.ts';
+import { RunState } from '../../../functions/contract/run-state.ts';
 import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
-import { askForHelp } from '../../../functions/handlers/ask-for-help.ts';
+import { AskForHelpInput, askForHelp } from '../../../functions/handlers/ask-for-help.ts';
 import { assessHealth } from '../../../functions/handlers/assess-health.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import type { Stage } from '../../support/ports.ts';
@@ -175,4 +176,42 @@ test.each([
   setIncident(it.ports.journal.incidents, { approval });
   await ask(it, state);
   expect(incidentOf(it)?.approval?.expiresAt).toBe(instant(expiresAt));
+});
+
+const askWithPayload = (it: Stage, state: object) =>
+  askForHelp(
+    it.ports,
+    it.settings,
+  )(AskForHelpInput.parse({ state: { run: aRun(), error: failure, ...state }, execution: executionOf('run-1') }));
+
+test.each(Object.keys(RunState.shape))('AskForHelp sends a page if %s is null', async (member) => {
+  const it = stage();
+  await askWithPayload(it, { [member]: null });
+  expect(it.pages).toMatchObject([{ subject: expect.stringMatching(/^HELP: /) }]);
+});
+
+test('the page names a malformed member, and does not claim that the DNS record is unchanged', async () => {
+  const it = stage();
+  afterCall(it);
+  await askWithPayload(it, { publication: null });
+  expect(it.pages[0]?.body).toContain(
+    "Parameter: unknown.\nDNS record: unknown.\nThis page is incomplete, because the run's state is malformed: publication.",
+  );
+});
+
+test('a run that another release opened is still found in the journal', async () => {
+  const it = stage();
+  afterCall(it);
+  await askWithPayload(it, { run: { ...aRun(), addedLater: true } });
+  expect(it.pages).toMatchObject([
+    { subject: expect.stringContaining('sessions'), body: expect.stringContaining('Promotion of us-west-2: the call') },
+  ]);
+  expect(incidentOf(it)?.claim).toBeUndefined();
+});
+
+test('without a readable run, the page does not deny a promotion', async () => {
+  const it = stage();
+  afterCall(it);
+  await askWithPayload(it, { run: null });
+  expect(it.pages[0]?.body).not.toContain('did not promote');
 });
