@@ -3,6 +3,7 @@ import type { GroupPair } from '../../cli/inspect/groups/comparison.ts';
 import { compareParameterGroups } from '../../cli/inspect/groups/parameter-groups.ts';
 import { terminal } from '../../cli/output/terminal.ts';
 import { checkDeployment } from '../../cli/setup/deploy/check-deployment.ts';
+import { checkCacheWrite } from '../../cli/setup/deploy/check-writes.ts';
 import { readRestoredClusters } from '../../cli/setup/destroy/read-clusters.ts';
 import { assertNoRuns } from '../../cli/setup/destroy/read-stacks.ts';
 import { names } from '../../functions/contract/names.ts';
@@ -147,4 +148,16 @@ test('a parameter group that no cluster uses yet is not reported as missing', ()
     const [original, copy] = [home, away].map((region) => ({ region, name: 'unused' }));
     const pair = { cache: 'catalog', original, copy } as GroupPair;
     expect(await compareParameterGroups(session, [pair])).toEqual({ differences: [], actions: [], failures: [] });
+  }));
+
+// A denial that a function ignores still appears in CloudTrail, where it can trigger a security alert.
+test("gdf deploy's test write makes no call that is denied, although its Region cannot restore the cache", () =>
+  told('backups', async (stage) => {
+    await stage.advance(3 * minuteMs);
+    const checks = Object.entries(stage.session.config.backups ?? {}).map((entry) =>
+      checkCacheWrite(stage.session, { entry, isLockedOut: false }),
+    );
+    expect(await Promise.all(checks)).toMatchObject([{ state: 'passed' }]);
+    const calls = stage.history.entries.filter(({ kind }) => kind === 'call');
+    expect(calls.filter(({ detail }) => /AccessDenied/.test(`${detail?.outcome}`))).toEqual([]);
   }));

@@ -233,11 +233,13 @@ const readClusterRelation = async (
   const isLocalParameterStale = !isPublished && selectedCluster.isPublishedCluster;
   const isCutover = request.existing === true && !isPublished;
   const isOldCluster = selectedCluster.isUsed && !isPublished && !isCutover && !request.test;
+  // Only a Region that can restore the cache has permission to read its nodes.
+  const mayCreateCluster = !request.existing && cache.restore[localRegion] !== undefined;
   const [sides, parameterHistory, present, oldCluster] = await Promise.all([
     isCutover ? countSourceAndTargetKeys(ports, cacheEntry, { from, to, passive: request.dryRun }) : undefined,
     // With two clusters, the relevant cutover is the one in which clients left the target cluster.
     isCutover && listSpareClusters(cache).length > 0 ? readParameterHistory(ports, localRegion, name) : [],
-    request.existing || inUse.condition === 'unseen' ? {} : readCurrentCluster(ports, from),
+    mayCreateCluster && inUse.condition !== 'unseen' ? readCurrentCluster(ports, from) : {},
     isOldCluster ? countKeys(ports, { ...cacheEntry, passive: request.dryRun }, to) : undefined,
   ]);
   return {
