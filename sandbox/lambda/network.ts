@@ -37,23 +37,30 @@ export const createBlackoutWaiter = (network: Network): BlackoutWaiter => {
 
 const CACHE_DOMAIN = '.cache.amazonaws.com';
 
+type NetworkPorts = Pick<LambdaPorts, 'network' | 'resolve' | 'addressFor' | 'admits'>;
+
 /** Handles one worker's network queries. Pass `port` to the worker, and call `close` when the worker has exited. */
 export const openNetworkPort = (
-  ports: Pick<LambdaPorts, 'network' | 'resolve' | 'addressFor' | 'admits'>,
+  ports: NetworkPorts,
   origin: Origin,
 ): { readonly port: MessagePort; readonly close: () => void } => {
   const { port1, port2 } = new MessageChannel();
-  const handleQuery = (query: NetworkQuery): Reply => {
-    if (!ports.network.reaches(origin.region, origin.region)) return { kind: 'silence' };
-    return query.kind === 'resolve' ? resolveRecords(ports, origin, query) : resolveAddress(ports, origin, query);
-  };
   port1.on('message', ({ id, query }: { id: number; query: NetworkQuery }) => {
-    const reply = handleQuery(query);
+    const reply = answerNetworkQuery(ports, { origin, query });
     // A lost packet gets no reply at all.
     if (reply.kind !== 'silence') port1.postMessage({ id, reply });
   });
   port1.unref();
   return { port: port2, close: () => port1.close() };
+};
+
+/** Resolves a name, or finds the real address of a Redis endpoint, for a function at `origin`. */
+export const answerNetworkQuery = (
+  ports: NetworkPorts,
+  { origin, query }: { readonly origin: Origin; readonly query: NetworkQuery },
+): Reply => {
+  if (!ports.network.reaches(origin.region, origin.region)) return { kind: 'silence' };
+  return query.kind === 'resolve' ? resolveRecords(ports, origin, query) : resolveAddress(ports, origin, query);
 };
 
 const resolveRecords = (
@@ -70,11 +77,7 @@ const resolveRecords = (
 };
 
 /** Resolves the name first, as the operating system would. The address must belong to a simulated Redis endpoint. */
-const resolveAddress = (
-  ports: Pick<LambdaPorts, 'network' | 'resolve' | 'addressFor' | 'admits'>,
-  origin: Origin,
-  { host, port }: { host: string; port: number },
-): Reply => {
+const resolveAddress = (ports: NetworkPorts, origin: Origin, { host, port }: { host: string; port: number }): Reply => {
   const isAddress = /^[\d.]+$/.test(host);
   const addressRecord = isAddress
     ? undefined

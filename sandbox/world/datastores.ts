@@ -3,7 +3,7 @@ import type { Kind } from '../../functions/contract/backups.ts';
 import type { Access, Config } from '../../functions/contract/config.ts';
 import type { ClusterSpec } from '../aws/services/elasticache/model.ts';
 import { getGlobalIdPrefix } from '../aws/services/elasticache/names.ts';
-import type { ClusterRef } from '../aws/services/elasticache.ts';
+import type { ClusterRef, ElastiCache } from '../aws/services/elasticache.ts';
 import type { ServerCredentials } from '../redis.ts';
 import { callAsAdministrator } from './administrator.ts';
 import type { WorldDependencies } from './connect-services.ts';
@@ -178,20 +178,9 @@ export const freePort = async (): Promise<number> => {
  */
 export const createInitialResources = async (
   services: Services,
-  { config, account, datastores, redis }: WorldDependencies & { redis: WorldRedis },
+  { config, account, redis }: WorldDependencies & { redis: WorldRedis },
 ): Promise<void> => {
-  for (const { name, globalReplicationGroupId: id, primary, secondaries, tls, authToken, clusterMode } of datastores) {
-    const layout = redis.layout ?? getSandboxLayout({ clusterMode });
-    const port = redis.of.get(name)?.port ?? 6379;
-    for (const cluster of [primary, ...secondaries])
-      services.elasticache.addReplicationGroup({ ...cluster, port, tls, authToken, ...layout });
-    services.elasticache.addGlobalReplicationGroup({ id, primary, secondaries });
-  }
-  for (const cache of listPlannedCaches(config))
-    services.elasticache.addReplicationGroup({
-      ...buildCacheSpec(config, cache),
-      port: redis.of.get(cache.name)?.port ?? 6379,
-    });
+  addPlannedClusters(services.elasticache, { config, redis });
   for (const { region, arn, value } of listConfiguredSecrets(config))
     services.secretsmanager.putSecret(region, arn, value);
   const { behaviour } = services.elasticache;
@@ -201,4 +190,31 @@ export const createInitialResources = async (
   for (const zone of listPlannedZones(config)) services.route53.createZone(zone);
   for (const { region, input } of listPlannedClientAlarms(config))
     await callAsAdministrator(services.cloudwatch.service, 'PutMetricAlarm', { input, region, account });
+};
+
+/** Tells ElastiCache about the configured datastores and caches, whose servers are already running. */
+export const addPlannedClusters = (
+  elasticache: ElastiCache,
+  { config, redis }: { readonly config: Config; readonly redis: WorldRedis },
+): void => {
+  for (const {
+    name,
+    globalReplicationGroupId: id,
+    primary,
+    secondaries,
+    tls,
+    authToken,
+    clusterMode,
+  } of listPlannedDatastores(config)) {
+    const layout = redis.layout ?? getSandboxLayout({ clusterMode });
+    const port = redis.of.get(name)?.port ?? 6379;
+    for (const cluster of [primary, ...secondaries])
+      elasticache.addReplicationGroup({ ...cluster, port, tls, authToken, ...layout });
+    elasticache.addGlobalReplicationGroup({ id, primary, secondaries });
+  }
+  for (const cache of listPlannedCaches(config))
+    elasticache.addReplicationGroup({
+      ...buildCacheSpec(config, cache),
+      port: redis.of.get(cache.name)?.port ?? 6379,
+    });
 };

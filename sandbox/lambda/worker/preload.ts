@@ -2,7 +2,6 @@
  * Loaded before a function's bundle (`--import`) to replace the thread's network and clock. Only builtins are patched,
  * so the bundle runs exactly as deployed. `syncBuiltinESMExports` applies the patches to named imports of builtins too.
  */
-import dgram from 'node:dgram';
 import { syncBuiltinESMExports } from 'node:module';
 import { workerData } from 'node:worker_threads';
 import { createNetworkClient, type WorkerStart } from './protocol.ts';
@@ -20,9 +19,4 @@ replaceDate(() => clockOffset[0] ?? 0);
 replaceSockets(createRoute(network, queryNetwork));
 tagAwsRequests(network.origin.region);
 replaceDns(queryNetwork);
-Object.assign(dgram, {
-  createSocket: (): never => {
-    throw new Error('sandbox functions cannot use UDP');
-  },
-});
 syncBuiltinESMExports();

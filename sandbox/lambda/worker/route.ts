@@ -82,7 +82,8 @@ export const createRoute = (network: WorkerNetwork, queryNetwork: QueryNetwork):
   };
 };
 
-const routeToCache = async (queryNetwork: QueryNetwork, target: Target): Promise<Target | undefined> => {
+/** Asks the sandbox where a Redis endpoint, or a name for one, really is. */
+export const routeToCache = async (queryNetwork: QueryNetwork, target: Target): Promise<Target | undefined> => {
   const reply = await queryNetwork({ kind: 'connect', ...target });
   if (reply.kind === 'address') return { host: reply.host, port: reply.port };
   if (reply.kind !== 'error') return undefined;
@@ -99,7 +100,7 @@ export const hostNotFoundError = (hostname: string): Error =>
     hostname,
   });
 
-const connectionRefusedError = (address: string, port: number): Error =>
+export const connectionRefusedError = (address: string, port: number): Error =>
   Object.assign(
     new Error(`connect ECONNREFUSED ${address}:${port}: sandbox functions can only reach AWS APIs and Redis endpoints`),
     { errno: -111, code: 'ECONNREFUSED', syscall: 'connect', address, port },

@@ -1,3 +1,4 @@
+import dgram from 'node:dgram';
 import dns from 'node:dns';
 import type { ClientRequest } from 'node:http';
 import http from 'node:http';
@@ -11,7 +12,7 @@ import { classifyHost, type Route } from './route.ts';
 /**
  * Every TCP connection in Node goes through this method, including those from node:http, node:tls and fetch. If packets
  * are dropped, the socket stays `connecting` and emits no events, while `destroy` and `setTimeout` work as they do on a
- * real socket.
+ * real socket. UDP is refused.
  */
 export const replaceSockets = (route: Route): void => {
   const connect = Socket.prototype.connect;
@@ -31,6 +32,11 @@ export const replaceSockets = (route: Route): void => {
     return this;
   };
   Object.assign(Socket.prototype, { connect: sandboxConnect });
+  Object.assign(dgram, {
+    createSocket: (): never => {
+      throw new Error('sandbox functions cannot use UDP');
+    },
+  });
   replaceTls();
 };
 
