@@ -47,7 +47,7 @@ export const firstDeployment = async (): Promise<void> => {
 /** Gives a password and a consent only if the dry run asks for them. */
 const bootstrap = async (profile: AccountProfile) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-first-'));
-  const { env, stop } = await emulateAws(tools, folder);
+  const { env, stop } = await emulateAws({ tools, folder });
   const [endpoint = '', file] = [env.AWS_ENDPOINT_URL, path.join(folder, 'failover.config.json')];
   try {
     const { passwordSource } = await createAccount(endpoint, profile);

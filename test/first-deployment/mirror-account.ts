@@ -3,8 +3,8 @@ import type { GroupRule, VpcModel } from '../../sandbox/aws/services/elasticache
 import { type Clients, connectToEmulator, home, recovery } from './clients.ts';
 
 /**
- * The emulator deploys stacks but runs no functions, and the sandbox does the opposite. So the sandbox gets its networks
- * and secrets from what is really in the emulator.
+ * Only the sandbox applies security groups to a function's connections. So it gets its networks and secrets from what the
+ * bootstrap stacks really created in the emulator.
  */
 export const readEmulatedAccount = async (endpoint: string) => {
   const regions = [home, recovery].map((region) => connectToEmulator(endpoint, region));

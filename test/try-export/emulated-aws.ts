@@ -6,13 +6,28 @@ import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 import config from '../../failover.config.ts';
+import { parseCredentialScope } from '../../sandbox/aws/front/request.ts';
+import { toBytes, type WireRequest, type WireResponse } from '../../sandbox/aws/protocols/wire.ts';
 import { freePort } from '../../sandbox/world/datastores.ts';
 
-interface Call {
+export interface Call extends WireRequest {
   readonly region: string;
+  readonly service: string;
   readonly url: URL;
   /** Empty for a REST API, such as S3. */
   readonly action: string;
+}
+
+/** What the emulator needs to run functions and enforce IAM. */
+export interface FunctionRuntime {
+  /** The emulator's own port, for calls that bypass the proxy. */
+  readonly port: number;
+  /** The module that confines each function to loopback. */
+  readonly preload: URL;
+  /** Further variables for the functions. */
+  readonly env: Readonly<Record<string, string>>;
+  /** Handles a call, usually with `forward`. Without a response, the caller waits until it gives up. */
+  readonly handle: (call: Call) => Promise<WireResponse | undefined>;
 }
 
 /** An empty account in MiniStack, behind a proxy that can deny calls. */
@@ -24,31 +39,43 @@ export interface EmulatedAws {
   readonly stop: () => Promise<void>;
 }
 
-export const emulateAws = async (tools: string, folder: string): Promise<EmulatedAws> => {
-  const emulator = await startEmulator(tools, folder);
+/** The folder of the installed programs, and a scenario's temporary folder. */
+export interface Place {
+  readonly tools: string;
+  readonly folder: string;
+}
+
+export const rootCredentials = { accessKeyId: 'emulated', secretAccessKey: 'emulated' } as const;
+
+const accessDenied: WireResponse = {
+  status: 403,
+  headers: {},
+  body: toBytes('<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>'),
+};
+
+/** Without a runtime, no function runs and no permission is checked. */
+export const emulateAws = async (place: Place, runtime?: FunctionRuntime): Promise<EmulatedAws> => {
+  const emulatorPort = runtime?.port ?? (await freePort());
   let denies = (_: Call): boolean => false;
   let denied = 0;
+  const respond = async (call: Call): Promise<WireResponse | undefined> => {
+    if (!denies(call)) return runtime ? runtime.handle(call) : forward(emulatorPort, call);
+    denied += 1;
+    return accessDenied;
+  };
   const proxy = createServer(async (incoming, outgoing) => {
-    const [, , region = ''] = incoming.headers.authorization?.split('/') ?? [];
-    const url = new URL(incoming.url ?? '', `http://${incoming.headers.host}`);
     try {
-      const body = await buffer(incoming);
-      const target = incoming.headers['x-amz-target'];
-      const action = target ? `${target}`.replace(/.*\./, '') : (/(?:^|&)Action=(\w+)/.exec(`${body}`)?.[1] ?? '');
-      if (denies({ region, url, action })) {
-        denied += 1;
-        outgoing.writeHead(403).end('<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>');
-        return;
-      }
-      const { answer, content } = await forward(emulator.port, { incoming, url, body });
-      outgoing.writeHead(answer.statusCode ?? 502, answer.headers).end(content);
+      const response = await respond(await readCall(incoming));
+      if (response) outgoing.writeHead(response.status, response.headers).end(response.body);
     } catch {
       outgoing.destroy();
     }
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  const env = variablesFor((proxy.address() as AddressInfo).port);
+  const stopEmulator = await startEmulator(place, { port: emulatorPort, env, runtime });
   return {
-    env: variablesFor((proxy.address() as AddressInfo).port),
+    env,
     denying: async (matches, work) => {
       [denies, denied] = [matches, 0];
       await work();
@@ -57,14 +84,14 @@ export const emulateAws = async (tools: string, folder: string): Promise<Emulate
     },
     stop: async () => {
       proxy.close().closeAllConnections();
-      await emulator.stop();
+      await stopEmulator();
     },
   };
 };
 
 export const variablesFor = (port: number): EmulatedAws['env'] => ({
-  AWS_ACCESS_KEY_ID: 'emulated',
-  AWS_SECRET_ACCESS_KEY: 'emulated',
+  AWS_ACCESS_KEY_ID: rootCredentials.accessKeyId,
+  AWS_SECRET_ACCESS_KEY: rootCredentials.secretAccessKey,
   AWS_EC2_METADATA_DISABLED: 'true',
   AWS_ENDPOINT_URL: `http://127.0.0.1:${port}`,
   // The provider prefixes this host with the account id. With a proxy, that name does not need to resolve.
@@ -74,38 +101,47 @@ export const variablesFor = (port: number): EmulatedAws['env'] => ({
   HTTPS_PROXY: `http://127.0.0.1:${port}`,
 });
 
-const startEmulator = async (tools: string, folder: string) => {
-  const port = await freePort();
+/** The emulator and its functions inherit no variables, so they cannot find real credentials. */
+const startEmulator = async (
+  { tools, folder }: Place,
+  { port, env, runtime }: { port: number; env: EmulatedAws['env']; runtime: FunctionRuntime | undefined },
+): Promise<() => Promise<void>> => {
+  const script = path.join(import.meta.dirname, 'emulator.py');
+  const forFunctions = runtime && { ...env, ...runtime.env, PATH: path.dirname(process.execPath) };
   const child = spawn(
     path.join(tools, 'emulator/bin/python'),
-    [path.join(import.meta.dirname, 'emulator.py'), String(port), config.account],
-    { env: { HOME: folder, TMPDIR: folder }, stdio: ['pipe', 'ignore', 'ignore'] },
+    [script, String(port), config.account, ...(runtime ? [runtime.preload.href] : [])],
+    { env: { ...forFunctions, HOME: folder, TMPDIR: folder }, stdio: ['pipe', 'ignore', 'ignore'] },
   );
   const ended = once(child, 'exit');
   while (!(await fetch(`http://127.0.0.1:${port}/_ministack/health`).catch(() => false))) {
     if (child.exitCode !== null) throw new Error(`the emulator did not start: run ${child.spawnargs.join(' ')}`);
     await setTimeout(200);
   }
-  return {
-    port,
-    stop: async () => {
-      child.stdin.end();
-      await ended;
-    },
+  return async () => {
+    child.stdin.end();
+    await ended;
   };
 };
 
+const readCall = async (incoming: IncomingMessage): Promise<Call> => {
+  const url = new URL(incoming.url ?? '', `http://${incoming.headers.host}`);
+  const [body, headers] = [await buffer(incoming), incoming.headers as Call['headers']];
+  const wire = { method: incoming.method ?? 'GET', path: url.pathname + url.search, headers, body };
+  const { region = '', service = '' } = parseCredentialScope(wire) ?? {};
+  const action = headers['x-amz-target']?.replace(/.*\./, '') ?? /(?:^|&)Action=(\w+)/.exec(`${body}`)?.[1] ?? '';
+  return { ...wire, url, region, service, action };
+};
+
 /** Delays describing a stack until it has settled, because the AWS CLI would wait 30 s before polling again. */
-const forward = async (
-  port: number,
-  call: { readonly incoming: IncomingMessage; readonly url: URL; readonly body: Buffer },
-): Promise<{ readonly answer: IncomingMessage; readonly content: Buffer }> => {
-  const { method, headers } = call.incoming;
-  const sent = request({ host: '127.0.0.1', port, method, headers, path: call.url.pathname + call.url.search });
+export const forward = async (port: number, call: Call): Promise<WireResponse> => {
+  // The SDK uses TLS in AWS, and our topics, queues and buckets deny any call without it.
+  const headers = { ...call.headers, 'x-forwarded-proto': 'https' };
+  const sent = request({ host: '127.0.0.1', port, method: call.method, headers, path: call.path });
   const [answer] = await once(sent.end(call.body), 'response');
-  const content = await buffer(answer);
-  if (!/<DescribeStacksResult>.*<StackStatus>(?!REVIEW)\w+_IN_PROGRESS/s.test(String(content)))
-    return { answer, content };
+  const body = await buffer(answer);
+  if (!/<DescribeStacksResult>.*<StackStatus>(?!REVIEW)\w+_IN_PROGRESS/s.test(String(body)))
+    return { status: answer.statusCode, headers: answer.headers, body };
   await setTimeout(200);
   return forward(port, call);
 };

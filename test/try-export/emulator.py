@@ -1,6 +1,8 @@
 """Runs MiniStack on 127.0.0.1 until its standard input ends, so that it never outlives its parent.
 
-Usage: emulator.py PORT ACCOUNT
+Usage: emulator.py PORT ACCOUNT [PRELOAD]
+
+With PRELOAD, it also runs functions and enforces IAM. PRELOAD is the module that confines a function to loopback.
 """
 
 import os
@@ -8,7 +10,8 @@ import re
 import sys
 import threading
 
-_, port, account = sys.argv
+_, port, account, *preload = sys.argv
+node_options = f"--import {preload[0]}" if preload else None
 del sys.argv[1:]
 os.environ.update(
     BIND_HOST="127.0.0.1",
@@ -18,12 +21,20 @@ os.environ.update(
     IOT_MTLS_ENABLED="0",
     SFTP_ENABLED="0",
     LOG_LEVEL="ERROR",
+    **({"AUTH": "true", "NODE_OPTIONS": node_options} if preload else {}),
 )
+sys.dont_write_bytecode = True
+
+
+def is_confined(program, _arguments, _folder, env):
+    return preload and program == "node" and (env or {}).get("NODE_OPTIONS") == node_options
 
 
 def stay_here(event, arguments):
-    """Our functions ignore configured endpoints, so one that ran here would call AWS itself."""
-    starts_program = event in ("subprocess.Popen", "os.exec", "os.posix_spawn", "os.system")
+    """This hook does not apply to other processes, so the only one that may start is a confined function."""
+    starts_program = event in ("os.exec", "os.posix_spawn", "os.system") or (
+        event == "subprocess.Popen" and not is_confined(*arguments)
+    )
     leaves_loopback = event in ("socket.bind", "socket.connect") and arguments[1][0] not in ("127.0.0.1", "::1")
     if starts_program or leaves_loopback:
         raise PermissionError(f"{event} is not allowed in the emulator")
@@ -32,11 +43,11 @@ def stay_here(event, arguments):
 sys.addaudithook(stay_here)
 
 from ministack import app
+from ministack.core import lambda_runtime
 from ministack.services import cloudformation, eventbridge, lambda_svc, scheduler, sns, stepfunctions
 from ministack.services.cloudformation import helpers, provisioners
 
-# Nothing triggers a function, and no container on this machine is touched.
-eventbridge.start_scheduler = scheduler.start_scheduler = lambda_svc._ensure_poller = lambda: None
+# No container on this machine is touched.
 app._docker_socket_present = lambda: False
 
 # MiniStack lacks these types. Their resources have a name but do nothing.
@@ -103,5 +114,11 @@ def like_aws(handler):
 for action in ("CreateStack", "UpdateStack", "CreateChangeSet"):
     cloudformation._ACTION_HANDLERS[action] = like_aws(cloudformation._ACTION_HANDLERS[action])
 
-threading.Thread(target=lambda: (sys.stdin.read(), os._exit(0)), daemon=True).start()
+if preload:
+    import emulator_patches
+else:
+    # Nothing triggers a function.
+    eventbridge.start_scheduler = scheduler.start_scheduler = lambda_svc._ensure_poller = lambda: None
+
+threading.Thread(target=lambda: (sys.stdin.read(), lambda_runtime.reset(), os._exit(0)), daemon=True).start()
 app.main()

@@ -6,20 +6,23 @@ import { startOwner } from './caches/owner.ts';
 import { ownedCaches } from './caches/story.ts';
 import { removeTarball, startDeployer } from './deploy/deployer.ts';
 import { withGdfDeploy } from './deploy/story.ts';
-import { emulateAws } from './emulated-aws.ts';
+import { emulateAws, type Place } from './emulated-aws.ts';
 import { withVariables } from './module/story.ts';
 import { throughPipeline } from './pipeline.ts';
 import { outAgain } from './removal.ts';
+import { startAccount } from './running/account.ts';
+import { backUpAndRestore, oneCache } from './running/backups.ts';
+import { oneDatastore, threeUses } from './running/failover.ts';
 import { type Story, stories } from './stories.ts';
 import { type User, userOf } from './user.ts';
 
 // script/try-export installs the tools and checks the arguments.
 const [tools = '', only] = process.argv.slice(2);
 
-type Start<Who> = (place: { tools: string; folder: string }) => Promise<{ user: Who; stop: () => Promise<void> }>;
+type Start<Who> = (place: Place) => Promise<{ user: Who; stop: () => Promise<void> }>;
 
 const startUser: Start<User> = async (place) => {
-  const account = await emulateAws(place.tools, place.folder);
+  const account = await emulateAws(place);
   return { user: userOf(account, place), stop: account.stop };
 };
 
@@ -45,14 +48,21 @@ const runScenario = async <Who>(
   rmSync(folder, { recursive: true });
 };
 
-console.log('AWS is emulated on loopback, and no function runs there.');
-await Promise.all([
-  ...Object.entries(stories).map(([name, story]) => runScenario(name, { story, start: startUser })),
-  runScenario('deploy', { story: withGdfDeploy, start: startDeployer }),
-  runScenario('bootstrap', { story: fromNothing, start: startNewUser }),
-  runScenario('module', { story: withVariables, start: startDeployer }),
-  runScenario('pipeline', { story: throughPipeline, start: startNewUser }),
-  runScenario('removal', { story: outAgain, start: startNewUser }),
-  runScenario('caches', { story: ownedCaches, start: startOwner }),
-]);
+// Health checks can time out beside other scenarios, so one with running functions runs only if it is named.
+if (only === 'failover' || only === 'backups') {
+  console.log('AWS is emulated on loopback, with IAM enforced. ElastiCache is simulated, with real Redis servers.');
+  await runScenario('failover', { story: threeUses, start: startAccount(oneDatastore) });
+  await runScenario('backups', { story: backUpAndRestore, start: startAccount(oneCache) });
+} else {
+  console.log('AWS is emulated on loopback, and no function runs there.');
+  await Promise.all([
+    ...Object.entries(stories).map(([name, story]) => runScenario(name, { story, start: startUser })),
+    runScenario('deploy', { story: withGdfDeploy, start: startDeployer }),
+    runScenario('bootstrap', { story: fromNothing, start: startNewUser }),
+    runScenario('module', { story: withVariables, start: startDeployer }),
+    runScenario('pipeline', { story: throughPipeline, start: startNewUser }),
+    runScenario('removal', { story: outAgain, start: startNewUser }),
+    runScenario('caches', { story: ownedCaches, start: startOwner }),
+  ]);
+}
 await removeTarball();
