@@ -1,5 +1,7 @@
+import { relative } from 'node:path';
 import TestSequencer from '@jest/test-sequencer';
 import { isQuick } from './suite/parts.ts';
+import { divideIntoShards } from './suite/shards.ts';
 
 /** A file that waits runs alongside one that computes, and each part ends with short files, so that no core is idle. */
 const slowest = [
@@ -25,8 +27,15 @@ const rankOf = ({ path }) => {
 
 const partOf = ({ path }) => (isQuick(path) ? 0 : 1);
 
-/** The order of test files: the quick part, then the rest. It needs no recorded durations, which CI does not have. */
+const nameOf = ({ path, context }) => relative(context.config.rootDir, path);
+
+/** Chooses the test files of a shard, and their order: the quick part, then the rest. */
 export default class SlowestFirst extends TestSequencer {
+  shard(tests, { shardIndex, shardCount }) {
+    const files = divideIntoShards(tests.map(nameOf), { count: shardCount })[shardIndex - 1];
+    return tests.filter((test) => files.includes(nameOf(test)));
+  }
+
   sort(tests) {
     return super.sort(tests).toSorted((a, b) => partOf(a) - partOf(b) || rankOf(a) - rankOf(b));
   }

@@ -14,6 +14,7 @@ const setUp = [
     'test/seed.ts',
   ],
   ...['test/branches', 'test/suite/parts.ts', 'test/suite/only-quick.ts', 'test/suite/progress.ts'],
+  ...['test/suite/shards.ts', 'test/suite/durations.json'],
 ];
 
 /**
