@@ -52,6 +52,12 @@ export interface LambdaRuntime {
   readonly deactivate: (name: string, region: string) => void;
   /** Lists the physical names and Regions of the running functions. Functions in an unreachable Region are omitted. */
   readonly listRunning: () => readonly string[];
+  /**
+   * Ends the functions' sleeps that are due after the clock was set forward. Resolves with the time until which those in
+   * `listRunning` do nothing but sleep, so that the clock can go there without cutting a call short. That is 0 if one of
+   * them is at work, and Infinity if there are none.
+   */
+  readonly wake: () => Promise<number>;
   /** Resolves once no asynchronous invocation is queued, running or waiting for a retry. */
   readonly drained: () => Promise<void>;
   /** Stops every worker. Running and waiting invocations are rejected. */
@@ -102,6 +108,16 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
     return { requestId, statusCode: 202, payload: '', executedVersion: '$LATEST', logTail: '' };
   };
 
+  const isReachable = ({ spec }: { readonly spec: FunctionSpec }): boolean => !ports.network.isUnreachable(spec.region);
+  const listAttempts = (): readonly Attempt[] => [...activeAttempts].filter(isReachable);
+
+  const wake: LambdaRuntime['wake'] = async () => {
+    const [attempts, workers] = [listAttempts(), pool.listBusy().filter(isReachable)];
+    const times = await Promise.all(workers.map((worker) => worker.wake?.() ?? 0));
+    const hasAskedAll = attempts.length === workers.length && listAttempts().every((each) => attempts.includes(each));
+    return hasAskedAll ? Math.min(...times) : 0;
+  };
+
   return {
     deploy: (spec) => {
       inactivityTracker.deployed(spec);
@@ -132,10 +148,8 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
       if (!spec) throw functionNotFoundError({ region, account, name });
       inactivityTracker.deactivate(spec);
     },
-    listRunning: () =>
-      [...activeAttempts].flatMap(({ spec: { region, name } }) =>
-        ports.network.isUnreachable(region) ? [] : [`${name} in ${region}`],
-      ),
+    listRunning: () => listAttempts().map(({ spec: { region, name } }) => `${name} in ${region}`),
+    wake,
     drained: async () => {
       while (events.size > 0) await Promise.all(events);
     },

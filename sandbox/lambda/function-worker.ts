@@ -24,6 +24,7 @@ export class FunctionWorker implements ExecutionEnvironment {
   onLine: (line: string) => void = () => {};
   readonly #worker: Worker;
   #waiting: ((result: EnvironmentResult) => void) | undefined;
+  readonly #waking: ((sleepsUntil: number) => void)[] = [];
   #killed = false;
 
   constructor(spec: FunctionSpec, ports: LambdaPorts, logStream: string) {
@@ -54,6 +55,7 @@ export class FunctionWorker implements ExecutionEnvironment {
     });
     this.#worker.on('message', (message: WorkerMessage) => {
       if (message.kind === 'log') this.onLine(message.line);
+      else if (message.kind === 'woken') this.#waking.shift()?.(message.sleepsUntil);
       else this.#settle(message);
     });
     this.#worker.on('error', (error: NodeJS.ErrnoException) => {
@@ -63,6 +65,7 @@ export class FunctionWorker implements ExecutionEnvironment {
     this.#worker.once('exit', (code) => {
       this.ended = true;
       close();
+      for (const resolve of this.#waking.splice(0)) resolve(0);
       this.#settle({ kind: 'exit', code, killed: this.#killed });
     });
   }
@@ -74,6 +77,12 @@ export class FunctionWorker implements ExecutionEnvironment {
     const result = this.#nextResult();
     this.#worker.postMessage(message);
     return result;
+  }
+
+  wake(): Promise<number> {
+    if (this.ended) return Promise.resolve(0);
+    this.#worker.postMessage('wake');
+    return new Promise((resolve) => this.#waking.push(resolve));
   }
 
   /** Terminates the thread immediately, even if it is busy. Resolves once the thread has exited. */

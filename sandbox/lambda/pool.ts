@@ -15,6 +15,7 @@ export interface Pool<W extends PoolWorker> {
   readonly acquire: (spec: FunctionSpec, options: { readonly nested: boolean }) => Promise<W>;
   /** Returns a worker to the pool. A worker that has exited or is not `reusable` is removed. */
   readonly release: (worker: W, options: { readonly reusable: boolean }) => void;
+  readonly listBusy: () => readonly W[];
   /** Kills the matching workers, including busy ones, and returns their count. */
   readonly kill: (matches: (worker: W) => boolean) => number;
   /** Stops the idle workers of a replaced function. Busy workers finish their invocation. */
@@ -87,6 +88,7 @@ export const createPool = <W extends PoolWorker>(start: (spec: FunctionSpec) => 
       assignWaiters();
       while (workers.size > max && idleWorkers.size > 0) evict();
     },
+    listBusy: () => [...workers].filter((worker) => !idleWorkers.has(worker)),
     kill: (matches) => {
       const matchingWorkers = [...workers].filter(matches);
       for (const worker of matchingWorkers) terminate(worker);

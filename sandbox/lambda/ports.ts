@@ -129,7 +129,7 @@ export interface InvocationResult {
 
 /** The result of an initialisation or an invocation in an execution environment. */
 export type EnvironmentResult =
-  | Exclude<WorkerMessage, { kind: 'log' }>
+  | Exclude<WorkerMessage, { kind: 'log' | 'woken' }>
   | { kind: 'exit'; code: number; killed: boolean };
 
 /** Runs a function, one invocation at a time: either a worker thread or, in a simulation, the simulation's process. */
@@ -144,6 +144,8 @@ export interface ExecutionEnvironment {
   onLine: (line: string) => void;
   /** Runs one invocation. Always resolves; the caller enforces the deadline. */
   readonly run: (message: InvokeMessage) => Promise<EnvironmentResult>;
+  /** Ends the sleeps that are due. Resolves with the time until which the function only sleeps, or 0. */
+  readonly wake?: () => Promise<number>;
   /** Kills the environment immediately, even if it is busy. It does not make any calls afterwards. */
   readonly kill: () => Promise<void>;
 }

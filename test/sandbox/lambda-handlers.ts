@@ -1,6 +1,7 @@
 /** Functions for the Lambda tests, bundled the way the CDK bundles them. */
 import { lookup, resolveCname, resolveTxt } from 'node:dns/promises';
 import { createConnection } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { DescribeGlobalReplicationGroupsCommand, ElastiCacheClient } from '@aws-sdk/client-elasticache';
 
 const errorOf = (error: Error & { code?: string }) => ({ name: error.name, message: error.message, code: error.code });
@@ -23,6 +24,14 @@ export const hangs = () => {
 };
 export const spins = () => {
   for (;;);
+};
+
+/** Sleeps for an hour. With `calls`, that sleep is the time limit of a call that gets no response. */
+export const sleeps = async ({ calls }: { calls?: boolean }) => {
+  const limit = sleep(3_600_000);
+  if (calls) setTimeout(() => {}, 7_200_000);
+  console.log('sleeping');
+  await limit;
 };
 
 /** Calls ElastiCache in a Region through the SDK. */

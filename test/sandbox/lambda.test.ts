@@ -4,6 +4,7 @@ import path from 'node:path';
 import { InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import { build } from 'esbuild';
+import { hourMs } from '../../functions/shared/time.ts';
 import { createGateway, type GatewayServer } from '../../sandbox/aws/front.ts';
 import type { Service } from '../../sandbox/aws/service.ts';
 import { createLambdaService } from '../../sandbox/aws/services/lambda.ts';
@@ -33,6 +34,7 @@ const elasticache: Service = {
 };
 
 let codeDirectory: string;
+let clockOffset: Float64Array;
 let history: History;
 let network: Network;
 let lines: string[];
@@ -61,10 +63,12 @@ afterAll(() => rm(codeDirectory, { recursive: true }));
 beforeEach(async () => {
   history = new History(realClock);
   network = new Network([region, 'us-west-2', 'eu-west-1'], history);
+  clockOffset = new Float64Array(new SharedArrayBuffer(Float64Array.BYTES_PER_ELEMENT));
   lines = [];
   dropped = [];
   runtime = createLambdaRuntime({
     clock: realClock,
+    clockOffset,
     history,
     network,
     account,
@@ -170,6 +174,27 @@ test('a killed function stops in the middle of its work', async () => {
   expect(runtime.listRunning()).toEqual(['hangs in us-east-1']);
   expect(runtime.kill('hangs')).toBe(1);
   expect((await running).payload).toMatchObject({ errorType: 'Runtime.ExitError' });
+});
+
+test('a sleep ends once the clock is set forward, unless the function also waits for something else', async () => {
+  const countSleeps = () => lines.filter((line) => line.includes('sleeping')).length;
+  deploy('sleeps', { timeoutMs: 3 * hourMs });
+  expect(await runtime.wake()).toBe(Infinity);
+  const startedAt = Date.now();
+  const sleeping = invoke('sleeps');
+  await eventually(() => countSleeps() === 1);
+  expect(await runtime.wake()).toBeGreaterThanOrEqual(startedAt + hourMs);
+  clockOffset[0] = hourMs;
+  expect(await runtime.wake()).toBe(0);
+  expect(await sleeping).not.toHaveProperty('FunctionError');
+
+  const calling = invoke('sleeps', { calls: true });
+  await eventually(() => countSleeps() === 2);
+  expect(await runtime.wake()).toBe(0);
+  clockOffset[0] = 2 * hourMs;
+  await runtime.wake();
+  expect(runtime.kill('sleeps')).toBe(1);
+  expect((await calling).payload).toMatchObject({ errorType: 'Runtime.ExitError' });
 });
 
 test('a failed event is retried twice with the same request id, and then counts as dropped', async () => {

@@ -10,7 +10,8 @@ import {
   runtimeError,
   toFailurePayload,
 } from './handler.ts';
-import type { InvokeMessage, WorkerMessage, WorkerStart } from './protocol.ts';
+import type { InvokeMessage, SandboxMessage, WorkerMessage, WorkerStart } from './protocol.ts';
+import { wake } from './replace-sleep.ts';
 
 const { codeDirectory, handler }: WorkerStart = workerData;
 let requestId: string | undefined;
@@ -54,7 +55,9 @@ const run = async (handle: Handler, message: InvokeMessage): Promise<void> => {
 
 try {
   const handle = await loadHandler(codeDirectory, handler);
-  parentPort?.on('message', (message: InvokeMessage) => void run(handle, message));
+  parentPort?.on('message', (message: SandboxMessage) =>
+    message === 'wake' ? post({ kind: 'woken', sleepsUntil: wake() }) : void run(handle, message),
+  );
   // Node would only write the cache when this thread exits, which is too late for the next threads. Node 20 does not
   // have this function.
   module.flushCompileCache?.();

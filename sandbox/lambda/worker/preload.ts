@@ -8,6 +8,7 @@ import { workerData } from 'node:worker_threads';
 import { createNetworkClient, type WorkerStart } from './protocol.ts';
 import { replaceDate } from './replace-date.ts';
 import { replaceDns } from './replace-dns.ts';
+import { replaceSleep } from './replace-sleep.ts';
 import { createRoute } from './route.ts';
 import { replaceSockets, tagAwsRequests } from './sockets.ts';
 
@@ -17,6 +18,7 @@ const queryNetwork = createNetworkClient(network);
 // Node has already read this variable, and it does not exist in Lambda.
 delete process.env.NODE_COMPILE_CACHE;
 replaceDate(() => clockOffset[0] ?? 0);
+replaceSleep();
 replaceSockets(createRoute(network, queryNetwork));
 tagAwsRequests(network.origin.region);
 replaceDns(queryNetwork);

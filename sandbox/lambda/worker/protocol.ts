@@ -32,10 +32,14 @@ export interface InvokeMessage {
   readonly traceId: string;
 }
 
+/** Messages to a worker. It answers `wake` with `woken`. */
+export type SandboxMessage = InvokeMessage | 'wake';
+
 /** Messages from a worker. `fatal` means that the worker exits after this message. */
 export type WorkerMessage =
   | { readonly kind: 'log'; readonly line: string }
   | { readonly kind: 'ready' }
+  | { readonly kind: 'woken'; readonly sleepsUntil: number }
   | { readonly kind: 'result'; readonly payload: string; readonly heapMb: number }
   | { readonly kind: 'failure'; readonly payload: string; readonly heapMb: number; readonly fatal: boolean };
 
