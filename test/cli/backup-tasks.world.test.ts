@@ -8,6 +8,7 @@ import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
+import { type FastClock, startFastClock } from '../world/fast-clock.ts';
 import { runGdf } from './run-gdf.ts';
 
 /**
@@ -15,30 +16,19 @@ import { runGdf } from './run-gdf.ts';
  * home Region.
  */
 let world: World;
-let clockSkipper: NodeJS.Timeout;
+let clock: FastClock;
 beforeAll(async () => {
   const catalog = getBackedUpCache(demo, 'catalog');
   const restore = { ...catalog.restore, [east]: { subnetGroup: 'caches', securityGroups: ['sg-0a0a0a0a0a0a0a0a0'] } };
   const config = { ...demo, datastores: {}, backups: { catalog: { ...catalog, restore } } };
   const assembly = await getCloudAssembly(config);
   world = await startWorld({ config, assembly, delays: noWorldDelays, schedules: 'never', maxWorkers: 30 });
-  clockSkipper = setInterval(skipWaits, 100);
+  clock = startFastClock(world);
 });
 afterAll(() => {
-  clearInterval(clockSkipper);
+  clock.stop();
   return world.stop();
 });
-
-/** Advances the clock while every run is in a Wait state. A running function would miss its deadline. */
-const skipWaits = (): void => {
-  const isWaiting = new Map<unknown, boolean>();
-  for (const { kind, name, detail } of world.history.entries) {
-    if (kind === 'state') isWaiting.set(detail?.execution, name.startsWith('WaitFor'));
-    if (kind === 'execution') isWaiting.delete(detail?.execution);
-  }
-  if (isWaiting.size > 0 && [...isWaiting.values()].every(Boolean) && world.lambda.listRunning().length === 0)
-    world.advance(30_000);
-};
 
 /** Runs a command once both Regions agree on the active cluster. Returns its standard output. */
 const gdf = async (line: string, status = 0): Promise<string> => {
@@ -47,6 +37,7 @@ const gdf = async (line: string, status = 0): Promise<string> => {
     GDF_SANDBOX: '1',
     GDF_PORT: new URL(world.endpoint).port,
     GDF_TIMEOUT: '60',
+    ...clock.environment,
   });
   if (ran.status !== status) throw new Error(`gdf ${line} exits with ${ran.status}:\n${ran.err}${ran.out}`);
   return ran.out;

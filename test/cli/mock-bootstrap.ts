@@ -66,6 +66,7 @@ export const startBootstrapAccount = async (account: Parameters<typeof createMoc
         AWS_ACCESS_KEY_ID: 'key',
         AWS_SECRET_ACCESS_KEY: 'secret',
         AWS_ENDPOINT_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+        SKIPS_SLEEPS: '1',
         ...environment,
       },
       ({ stderr }) => stderr?.on('data', (chunk) => String(chunk).includes('Continue?') && atPrompt?.()),

@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 const program = path.join(import.meta.dirname, '../../cli/main.ts');
 
 /** The module that each of these environment variables preloads. */
-const preloads = { TYPED: 'at-a-terminal.ts', CLOCK_OFFSET_FILE: 'on-sandbox-clock.ts' };
+const preloads = { TYPED: 'at-a-terminal.ts', CLOCK_FOLDER: 'on-sandbox-clock.ts', SKIPS_SLEEPS: 'without-sleeps.ts' };
 
 /**
  * Runs the CLI as a user would, but with only the given AWS settings. It has a terminal only if the environment sets

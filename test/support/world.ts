@@ -125,7 +125,8 @@ export const outageUntil = async (world: World, isOver: () => boolean): Promise<
     await countErrors(world);
     world.evaluateAlarms(witness);
     await look(world, [west]);
-    await reconcile(world, west);
+    // After a promotion, a pass would poll for the lost Region for 45 s.
+    if (!isOver()) await reconcile(world, west);
     return false;
   };
   await eventually(round, { everyMs: 1000 });

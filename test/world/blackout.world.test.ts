@@ -18,6 +18,7 @@ import { type Follower, followKeyIn } from '../clients/multi-db/in-world.ts';
 import { Programs } from '../clients/programs.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, failOver, look, published, reconcile, settledWorld, stop, watch, west } from '../support/world.ts';
+import { skipWaits } from './fast-clock.ts';
 
 /**
  * A Region outage on real servers. The programs in docs/clients.md and the drill's clients write continuously, and the
@@ -89,9 +90,12 @@ let switchedAt = 0;
 
 test('after the Region and Route 53 go down, there is one promotion, and clients that use the parameter or the key can write again', async () => {
   const seen = watch(world);
-  await failOver(world);
+  const outage = failOver(world);
+  await Promise.race([outage, eventually(() => published(world, west)?.primaryRegion === west)]);
   switchedAt = Date.now();
   await eventually(() => milestones().closed !== undefined);
+  // A pass that has seen the promotion polls for the lost Region.
+  await skipWaits(world, outage);
   const ends = await Promise.all(seen.started().map((arn) => world.execution(arn)));
   expect(ends.map(({ output = '{}' }) => JSON.parse(output)).filter(({ outcome }) => outcome !== 'held')).toMatchObject(
     [{ outcome: 'lossy', epoch: { region: west }, degraded: [expect.stringContaining('DNS record')] }],
@@ -104,17 +108,9 @@ test('after the Region and Route 53 go down, there is one promotion, and clients
 
 /** A `Reconcile` pass that triggers the old Region as soon as it recovers, and keeps polling for 45 s in any case. */
 let waitingPass: Promise<string>;
-let pollingEndsAt = 0;
-
-/** Advances the clock only while no other function runs, because that function would miss its deadline. */
-const skipPolling = () =>
-  eventually(
-    () => world.lambda.listRunning().length <= 1 && world.advance(Math.max(0, pollingEndsAt - world.clock.now())),
-  );
 
 test('once Route 53 responds, the DNS record is updated and DNS clients can write again', async () => {
   world.network.setRoute53('up');
-  pollingEndsAt = world.clock.now() + 45_000;
   waitingPass = reconcile(world, west);
   await eventually(() => expect(record()).toMatchObject([{ data: published(world, west)?.primary }]));
   await eventually(() => clients.all.every(hasMoved));
@@ -125,8 +121,7 @@ test('when the old Region recovers, it replicates from the new primary, no later
   const healedAt = Date.now();
   world.heal(east);
   await Promise.race([waitingPass, eventually(() => published(world, east)?.primaryRegion === west)]);
-  await skipPolling();
-  await waitingPass;
+  await skipWaits(world, waitingPass);
   await world.drained();
   await reconcile(world, east);
   await eventually(

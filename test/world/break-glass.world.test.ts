@@ -3,6 +3,7 @@ import { getCutoverEpoch } from '../../functions/shared/epoch.ts';
 import type { World } from '../../sandbox/world.ts';
 import { east, look, published, reconcile, refIn, run, settledWorld, stop, watch, west } from '../support/world.ts';
 import { blockOf, type Shell, shellAt, withTools } from './break-glass-page.ts';
+import { skipWaits } from './fast-clock.ts';
 
 /** The manual procedures, run with the operator's own tools. The tests run sequentially in the same sandbox. */
 let world: World;
@@ -37,7 +38,8 @@ const redeploy = async () => {
   const byHand = published(world, west);
   await world.orchestrator.redeploy();
   await shell.paste(`aws ssm delete-parameter --region ${west} --name /failover/sessions/switch`);
-  expect(await reconcile(world, west)).toBe('adopt');
+  // The pass goes on to poll for the lost Region.
+  expect(await skipWaits(world, reconcile(world, west))).toBe('adopt');
   const ours = published(world, west);
   expect(ours).toMatchObject({ epoch: { region: west }, primaryRegion: west });
   expect(ours?.epoch.counter).toBeGreaterThan(byHand?.epoch.counter ?? 0);

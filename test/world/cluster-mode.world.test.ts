@@ -13,6 +13,7 @@ import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
 import { runFirstCacheWatch, runFirstChecks } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { east, look, run, west } from '../support/world.ts';
+import { skipWaits } from './fast-clock.ts';
 
 /** The deployed functions on real clusters, with TLS and IAM authentication. */
 const inClusterMode = { clusterMode: true, access: { tls: true, auth: { iam: { user: 'failover' } } } };
@@ -83,7 +84,7 @@ test('a switchover is lossless, and only a new client follows', async () => {
 
 const restored = async (region: string, request: object) => {
   const started = await world.startExecution(region, { cache: 'catalog', ...request }, names.restore);
-  const { output, cause } = await world.execution(started);
+  const { output, cause } = await skipWaits(world, world.execution(started));
   return JSON.parse(output ?? JSON.stringify({ cause }));
 };
 

@@ -9,6 +9,7 @@ import { runFirstCacheWatch } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
+import { skipWaits } from './fast-clock.ts';
 
 /**
  * Each kind of cache on real servers: an empty restore in the recovery Region, followed by a restore in the home
@@ -76,6 +77,6 @@ const emptyAndRestore = async (cache: string) => {
 };
 
 test('neither an empty restore nor the next restore brings back any old keys', async () => {
-  const counts = await Promise.all(Object.keys(kinds).map(emptyAndRestore));
+  const counts = await skipWaits(world, Promise.all(Object.keys(kinds).map(emptyAndRestore)));
   expect(counts).toEqual(Object.keys(kinds).map((cache) => [cache, [200, 0, 0]]));
 }, 400_000);

@@ -28,7 +28,7 @@ import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../s
 import { runGdf } from '../cli/run-gdf.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
-import { startFastClock } from './fast-clock.ts';
+import { type FastClock, startFastClock } from './fast-clock.ts';
 import { startSessionApplication } from './session-application.ts';
 
 /** `gdf load` as a user runs it, against each kind of cache on real servers. */
@@ -60,7 +60,7 @@ const largeValue = randomBytes(rangeBytes + 1000);
 
 const cleanup = new Cleanup();
 let world: World;
-let clock: ReturnType<typeof startFastClock>;
+let clock: FastClock;
 let application: Awaited<ReturnType<typeof startSessionApplication>>;
 beforeAll(async () => {
   const [assembly, behaviour] = [await getCloudAssembly(config), { serverlessExport: 'several' } as const];

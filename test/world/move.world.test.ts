@@ -12,7 +12,7 @@ import { runGdf } from '../cli/run-gdf.ts';
 import { parseAlert } from '../explore/pager.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
-import { startFastClock } from './fast-clock.ts';
+import { type FastClock, startFastClock } from './fast-clock.ts';
 import { startWritingTasks } from './writing-tasks.ts';
 
 /**
@@ -56,7 +56,7 @@ const config = defineConfig({
 const caches = ['sessions', 'catalog'];
 
 let world: World;
-let clock: ReturnType<typeof startFastClock>;
+let clock: FastClock;
 let tasks: ReturnType<typeof startWritingTasks>;
 
 beforeAll(async () => {

@@ -10,6 +10,7 @@ import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
 import { runFirstCacheWatch } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
+import { skipWaits } from './fast-clock.ts';
 
 /** Two clusters for one cache in a Region, on real servers with TLS and a user group. */
 const [home, cache] = ['us-east-1', 'catalog'];
@@ -36,9 +37,8 @@ afterAll(() => world.stop());
 const asClient = <T>(work: (client: Client) => Promise<T>) => withPublishedClient(world, { cache, region: home }, work);
 
 const restore = async (request: object) => {
-  const { output, cause } = await world.execution(
-    await world.startExecution(home, { cache, ...request }, names.restore),
-  );
+  const started = await world.startExecution(home, { cache, ...request }, names.restore);
+  const { output, cause } = await skipWaits(world, world.execution(started));
   return JSON.parse(output ?? JSON.stringify({ cause }));
 };
 
