@@ -1,13 +1,14 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { expect, test } from '@jest/globals';
+import { expect } from '@jest/globals';
 import { getBackupNotes } from '../../../functions/backups/restore/backup-notes.ts';
 import { formatNote } from '../../../functions/backups/restore/notes.ts';
 import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { eventually } from '../../support/eventually.ts';
+import { testSideBySide } from '../../support/side-by-side.ts';
 import { abroad, manifest as aManifest } from '../backups/a-backup.ts';
 import { aServer } from './a-server.ts';
 import { countOn, storeKeys } from './expiring-keys.ts';
@@ -17,11 +18,20 @@ const [expiring, lasting] = [10_000, 500];
 const tolerance = 0.05;
 const ageMs = 16_000;
 
-test.concurrent.each<[string, ttlOf: (index: number) => number]>([
+const cases: readonly [string, ttlOf: (index: number) => number][] = [
   ['one time to live', () => 8000],
   ['times that are spread evenly', (index) => 6000 + (index % 100) * 140],
   ['some keys that just outlive the backup', (index) => (index % 5 < 2 ? 19_000 : 6000)],
-])('a real server loads no more keys than the dry run predicted: %s', async (_, ttlOf) => {
+];
+
+testSideBySide(
+  cases.map(([name, ttlOf]) => [
+    `a real server loads no more keys than the dry run predicted: ${name}`,
+    () => compareWithDryRun(ttlOf),
+  ]),
+);
+
+const compareWithDryRun = async (ttlOf: (index: number) => number): Promise<void> => {
   const dir = mkdtempSync(path.join(tmpdir(), 'expired-backup-'));
   try {
     const manifest = await backUp(dir, ttlOf);
@@ -35,7 +45,7 @@ test.concurrent.each<[string, ttlOf: (index: number) => number]>([
   } finally {
     rmSync(dir, { recursive: true });
   }
-});
+};
 
 /** Fills a server, counts its keys as a backup does, and then saves them in `dir`. */
 const backUp = async (dir: string, ttlOf: (index: number) => number): Promise<Manifest> => {
