@@ -371,6 +371,31 @@ test('the settings for automatic failover are accepted in the file that gdf init
   expect(await run('jiti policy.ts', { env: { JITI_FS_CACHE: 'false' } })).toBe('auto\n');
 });
 
+/** The first sandbox is still in the middle of its failover. */
+const onOtherPort = { env: { GDF_PORT: String(await freePort()) } };
+
+/** The restore itself takes minutes, so the drills cover it. */
+test('in the restore rehearsal, the example application writes to the example cache', async () => {
+  await run(restorePath.example);
+  write('failover.config.ts', read('failover.config.ts').replace("dns: 'none',", `$& ${restorePath.services}`));
+  const rehearsal = start(restorePath.up, onOtherPort);
+  const { out } = await rehearsal.prints('the counter is').finally(rehearsal.stop);
+  expect(out).toMatch(/^us-east-1 task 1 \| writes, and the counter is 1$/m);
+});
+
+test('in the tutorial, the example application writes to all three caches, but only in their Region', async () => {
+  await run(lostRegionPath.example);
+  expect(await run(commands.validate)).not.toContain('Warning');
+  const rehearsal = start(lostRegionPath.up, onOtherPort);
+  for (const name of ['sessions', 'catalog', 'carts']) {
+    await rehearsal.prints(`us-east-1 task 1 | ${name}: writes`);
+    await rehearsal.prints(`us-west-2 task 1 | ${name}: cannot write`);
+  }
+  const { out } = await rehearsal.prints('Ctrl-C').finally(rehearsal.stop);
+  expect(out).toContain('an ECS service that uses sessions, catalog, carts');
+  expect(out).toMatch(/starting the task with \S*sessions\S+, \S*catalog\S+, \S*carts/);
+});
+
 test('3. the application resumes writing, and its data is intact', async () => {
   await sandbox.prints('FAILED OVER');
   expect(await run(commands.explain)).toContain('a step is incomplete');
@@ -382,28 +407,4 @@ test('3. the application resumes writing, and its data is intact', async () => {
 test('4. the Region recovers, and gdf accepts the failback command', async () => {
   expect(await run(commands.heal, onPort)).toBe('us-east-1 has recovered\n');
   await parseOnly(commands.failBack.replace('npx ', ''));
-});
-
-/** The restore itself takes minutes, so the drills cover it. */
-test('in the restore rehearsal, the example application writes to the example cache', async () => {
-  await sandbox.stop();
-  await run(restorePath.example);
-  write('failover.config.ts', read('failover.config.ts').replace("dns: 'none',", `$& ${restorePath.services}`));
-  sandbox = start(restorePath.up, onPort);
-  const { out } = await sandbox.prints('the counter is');
-  expect(out).toMatch(/^us-east-1 task 1 \| writes, and the counter is 1$/m);
-});
-
-test('in the tutorial, the example application writes to all three caches, but only in their Region', async () => {
-  await sandbox.stop();
-  await run(lostRegionPath.example);
-  expect(await run(commands.validate)).not.toContain('Warning');
-  sandbox = start(lostRegionPath.up, onPort);
-  for (const name of ['sessions', 'catalog', 'carts']) {
-    await sandbox.prints(`us-east-1 task 1 | ${name}: writes`);
-    await sandbox.prints(`us-west-2 task 1 | ${name}: cannot write`);
-  }
-  const { out } = await sandbox.prints('Ctrl-C');
-  expect(out).toContain('an ECS service that uses sessions, catalog, carts');
-  expect(out).toMatch(/starting the task with \S*sessions\S+, \S*catalog\S+, \S*carts/);
 });
