@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { hourMs, minuteMs } from '../../functions/shared/time.ts';
+import { minuteMs } from '../../functions/shared/time.ts';
 import {
   countLines,
   initOneCache,
@@ -48,19 +48,15 @@ test('with backupsOnly, gdf reads the journal and sends test pages', () =>
     );
   }));
 
-test.each([
-  ['WatchCaches', 'checks-stopped', 20 * minuteMs],
-  ['MeasureBackups', 'backup-age', 6 * hourMs],
-])('with backupsOnly, a stopped schedule of %s opens the incident %s', (name, alarm, waitMs) =>
+test('with backupsOnly, a stopped schedule of WatchCaches opens an incident', () =>
   told(backupsOnly, async (stage, gdf) => {
     await backUpAll(stage, gdf);
-    await stage.advance(waitMs / 2);
-    stage.functions.setSchedule(away, name, false);
-    const incidents = await collectIncidents(stage, () => stage.advance(waitMs));
-    expect(incidents.map(({ key }) => key)).toEqual([expect.stringContaining(alarm)]);
-    stage.functions.setSchedule(away, name, true);
-  }),
-);
+    await stage.advance(10 * minuteMs);
+    stage.functions.setSchedule(away, 'WatchCaches', false);
+    const incidents = await collectIncidents(stage, () => stage.advance(20 * minuteMs));
+    expect(incidents.map(({ key }) => key)).toEqual([expect.stringContaining('checks-stopped')]);
+    stage.functions.setSchedule(away, 'WatchCaches', true);
+  }));
 
 test('13 datastores create their parameters within the AWS quotas, without a page about the throttling', () =>
   told({ shape: 'many', ecsServices: true, prepare: limitByQuotas }, async ({ advance, config, of, see }) => {

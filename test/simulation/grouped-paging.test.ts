@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { minute } from '../scenarios/moves.ts';
 import { backUpAll, collectIncidents, initDefaults } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
+import { shortenDelays } from './moving-application.ts';
 import { away, home, told } from './with-gdf.ts';
 
 const grouped = { ...initDefaults, shape: 'caches' } as const;
@@ -24,6 +25,7 @@ const heal = async (stage: Stage) => {
 
 test('a Region outage is one incident until its last cache is restored, and its recovery is another', () =>
   told(grouped, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     let lastRestoreAt = 0;
     const incidents = await collectIncidents(stage, async () => {
@@ -107,6 +109,7 @@ const refuseOnePage = (stage: Stage, region: string) => {
 
 test('if the pager topic rejects a grouped page, each cache opens its own incident, and the page is resent', () =>
   told(grouped, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     refuseOnePage(stage, away);
     expect(named(await collectIncidents(stage, () => lose(stage, 7)))).toEqual(['_caches ALARM', ...oneEach]);
@@ -117,7 +120,7 @@ test('if the pager topic rejects a grouped page, each cache opens its own incide
     expect(afterRecovery).toEqual(['_caches LEDTO', 'carts OVER', 'catalog OVER', 'legacy OVER']);
   }));
 
-test('one incident opens if MeasureBackups stops, or if it is denied the backups of a cache other than the first', () =>
+test('one incident opens each time that MeasureBackups stops, is denied the backups of a later cache, or keeps failing', () =>
   told(grouped, async (stage, gdf) => {
     await backUpAll(stage, gdf);
     // During the first hour, there is no backup whose age could be measured.
@@ -128,20 +131,20 @@ test('one incident opens if MeasureBackups stops, or if it is denied the backups
       Version: '2012-10-17',
       Statement: [{ Effect: 'Allow', Action: 's3:GetObject', Resource }],
     });
-    const incidents = await collectIncidents(stage, () => stage.advance(6.5 * 60 * minute));
+    let failingFrom = 0;
+    const incidents = await collectIncidents(stage, async () => {
+      await stage.advance(3 * 60 * minute);
+      // This fault leaves `backup-age` with data.
+      stage.faults.add({ function: 'MeasureBackups', operation: 'PutItem', region: away }, { kind: '500-before' });
+      failingFrom = stage.now();
+      await stage.advance(3.5 * 60 * minute);
+    });
     expect(incidents.map(({ region, key }) => `${region} ${key}`).sort()).toEqual([
       `${home} failover-catalog-backup-age`,
+      `${away} failover-backups-unmeasured`,
       `${away} failover/legacy/${away}/DIFFERENCE/RestoreWouldFail`,
     ]);
-  }));
-
-test('backups-unmeasured opens an incident if MeasureBackups keeps failing while backup-age has data', () =>
-  told(grouped, async (stage, gdf) => {
-    await backUpAll(stage, gdf);
-    await stage.advance(70 * minute);
-    stage.faults.add({ function: 'MeasureBackups', operation: 'PutItem', region: away }, { kind: '500-before' });
-    const incidents = await collectIncidents(stage, () => stage.advance(3.5 * 60 * minute));
-    expect(incidents.map(({ region, key }) => `${region} ${key}`)).toEqual([`${away} failover-backups-unmeasured`]);
+    expect(incidents.find(({ key }) => key.endsWith('unmeasured'))?.at).toBeGreaterThan(failingFrom);
   }));
 
 test.each([
@@ -167,6 +170,7 @@ test.each([
 
 test('without peering, caches that end up in different Regions open one incident, but only once both Regions respond', () =>
   told({ ...grouped, ecsServices: true }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     expect((await gdf('gdf status')).text).not.toContain('check that they can write');
     let healedAt = 0;
