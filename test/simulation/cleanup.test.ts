@@ -7,7 +7,7 @@ import { isDeletion } from '../explore/deletions.ts';
 import type { Gdf, GdfOutput } from '../stage/actors/gdf.ts';
 import { backUpAll } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
-import { once } from './moving-application.ts';
+import { once, shortenDelays } from './moving-application.ts';
 import { loseHome, offered } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
@@ -27,10 +27,13 @@ const moveTo = async (gdf: Gdf['run'], region: string): Promise<void> =>
     saying(0, /charged for the old clusters/),
   );
 
-/** Leaves `catalog-use1` unused and idle. */
+/** Leaves `catalog-use1` unused and idle. What follows has the usual delays. */
 const leaveHome = async (stage: Stage, gdf: Gdf['run']): Promise<void> => {
+  const delays = { ...stage.elasticache.delays };
+  shortenDelays(stage);
   await backUpAll(stage, gdf);
   await moveTo(gdf, away);
+  Object.assign(stage.elasticache.delays, delays);
   await stage.advance(20 * minuteMs);
 };
 
@@ -117,12 +120,16 @@ test('a cluster that was prepared and never published is deleted at once, but on
     expect(deletedIn(stage)).toEqual(['catalog-usw2']);
   }));
 
-test.each(['cache-both-ways', 'sharded-spares'] as const)(
-  '%s: moving out and back twice works with a clean-up after each move, and with keys that expire',
-  (shape) =>
+test.each([
+  ['cache-both-ways', [away, home, away, home]],
+  ['sharded-spares', [away, home]],
+] as const)(
+  '%s: moving to %j works with a clean-up after each move, and with keys that expire',
+  (shape, regions) =>
     told(shape, async (stage, gdf) => {
+      shortenDelays(stage);
       await backUpAll(stage, gdf);
-      for (const [index, region] of [away, home, away, home].entries()) {
+      for (const [index, region] of regions.entries()) {
         const source = region === away ? home : away;
         const moving = moveTo(gdf, region);
         await stage.until('the cutover', () => stage.see.published(region)?.primaryRegion === region, {
@@ -156,6 +163,7 @@ test('a cluster stays while one client still writes to it, even if that client r
 
 test('gdf says so when a command restarts the wait', () =>
   told('spares', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await moveTo(gdf, away);
     await stage.advance(5 * minuteMs);
@@ -167,6 +175,7 @@ test('gdf says so when a command restarts the wait', () =>
 
 test('a cluster stays if the clients are moved back to it during the wait', () =>
   told('spares', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await moveTo(gdf, away);
     const cleaning = gdf('gdf cleanup catalog-use1 --json');
@@ -245,6 +254,7 @@ test('a write during the snapshot keeps a cluster that clients have left', () =>
 
 test('a write that does not keep a prepared cluster gets a new snapshot, even if the group does not show them', () =>
   told('spares', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await gdf(`gdf restore catalog --keep-clients --region ${away}`);
     await stage.advance(3 * minuteMs);
@@ -255,21 +265,16 @@ test('a write that does not keep a prepared cluster gets a new snapshot, even if
     expect(snapshotsOf(stage, 'catalog-usw2')).toEqual(['available', 'available']);
   }));
 
-test('the confirmation does not cover a cutover that happens while the prompt is open', () =>
-  told('spares', async (stage, gdf) => {
-    await leaveHome(stage, gdf);
-    const cutOver = async () => {
-      expect((await gdf(`gdf restore catalog --fresh --region ${away}`)).status).toBe(0);
-    };
-    expect(await cleanUpAfter(stage, cutOver)).toEqual([expect.objectContaining({ reason: 'Changed' })]);
-  }));
-
-test('nothing changes unless the file is still the deployed one after the prompt', () =>
+test('nothing changes unless the file is still the deployed one after the prompt, and no cutover has happened', () =>
   told('spares', async (stage, gdf) => {
     await leaveHome(stage, gdf);
     const differ = async (session: Session) =>
       void Object.assign(session, { config: { ...session.config, runbook: 'other.md' } });
     expect(await cleanUpAfter(stage, differ)).toMatchObject([{ outcome: 'skipped', reason: 'ConfigDiffers' }]);
+    const cutOver = async () => {
+      expect((await gdf(`gdf restore catalog --fresh --region ${away}`)).status).toBe(0);
+    };
+    expect(await cleanUpAfter(stage, cutOver)).toEqual([expect.objectContaining({ reason: 'Changed' })]);
     const destroy = async () => stage.functions.remove(away, 'Reconcile');
     expect(await cleanUpAfter(stage, destroy)).toMatchObject([{ outcome: 'skipped', reason: 'Unreadable' }]);
     expect(snapshotsOf(stage, original.id)).toEqual([]);

@@ -13,6 +13,14 @@ const isSwitching = (stage: Stage) => () => stage.see.isPaused(home);
 const isCreating = (stage: Stage) => () => statusOf(stage, 'catalog-usw2') === 'creating';
 const hasSwitched = (stage: Stage) => () => locationsOf(stage)[0] === away;
 
+/** For a rule that applies to each backed-up cache by itself. One ECS service uses `catalog`. */
+const withOneCache: typeof withApplication = (story) =>
+  told({ shape: 'spares', ecsServices: true }, async (stage, gdf) => {
+    shortenDelays(stage);
+    await backUpAll(stage, gdf);
+    await story(stage, gdf);
+  });
+
 const countRuns = (stage: Stage, cache: string) => restoresIn(stage).filter(({ name }) => name.includes(cache)).length;
 
 /** Sends more writes to catalog than the health checks can, until the returned function is called. */
@@ -91,7 +99,7 @@ test('a failed restore or a denied switchover moves no clients, and the same com
   }));
 
 test('an earlier cluster is published only after its own question, and --yes takes new backups instead', () =>
-  withApplication(async (stage, gdf) => {
+  withOneCache(async (stage, gdf) => {
     const interrupted = await gdf(out, { signal: once(stage, isCreating(stage), 20_000) });
     expect(interrupted).toMatchObject(saying(130, /has not moved any clients.*To continue, run: .*gdf move/));
     expect(await gdf(out)).toMatchObject(saying(1, /until catalog-usw2 has been deleted.*gdf cleanup catalog-usw2/s));
@@ -141,7 +149,7 @@ test('after a failed switchover, no more of 13 start, and the result has the way
   }));
 
 test('--writers-stopped takes no backup while writes arrive, so the last writes of draining tasks are kept', () =>
-  withApplication(async (stage, gdf) => {
+  withOneCache(async (stage, gdf) => {
     const stopWriting = keepWriting(stage, { prefix: 'job' });
     await stage.advance(2 * minuteMs);
     const held = await gdf(stopped);
@@ -194,13 +202,13 @@ test('--writers-stopped reports the writes that arrive after its last check', ()
   }));
 
 test('--writers-stopped says that it could not check the writers if CloudWatch cannot be read', () =>
-  withApplication(async (stage, gdf) => {
+  withOneCache(async (stage, gdf) => {
     stage.faults.add({ operation: 'GetMetricData', from: 'outside' }, { kind: 'deny' });
     expect(await gdf(stopped)).toMatchObject(saying(0, /could not check that the writers had stopped/));
   }));
 
 test('--writers-stopped still waits for the writers if the first read from CloudWatch fails', () =>
-  withApplication(async (stage, gdf) => {
+  withOneCache(async (stage, gdf) => {
     keepWriting(stage, { prefix: 'job' });
     await stage.advance(2 * minuteMs);
     stage.after(25_000, stage.faults.add({ operation: 'GetMetricData', from: 'outside' }, { kind: 'deny' }));
@@ -209,14 +217,12 @@ test('--writers-stopped still waits for the writers if the first read from Cloud
   }));
 
 test('without a datastore, the traffic is shifted only after a cache has moved', () =>
-  told({ shape: 'spares', ecsServices: true }, async (stage, gdf) => {
-    shortenDelays(stage);
-    await backUpAll(stage, gdf);
+  withOneCache(async (_, gdf) => {
     expect(await gdf(out)).toMatchObject(saying(0, /catalog +moved\n.*Shift your traffic/s));
   }));
 
 test('--writers-stopped uses an earlier cluster only if CloudWatch has data, and otherwise takes a new backup', () =>
-  withApplication(async (stage, gdf) => {
+  withOneCache(async (stage, gdf) => {
     await gdf(stopped, { kill: once(stage, isCreating(stage), 20_000) });
     await stage.advance(4 * minuteMs);
     const methodOf = async () => /catalog +backup, (\S+)/.exec((await gdf(`${stopped} --dry-run`)).text)?.[1];
@@ -271,7 +277,7 @@ test('a copy that falls below half during the cutover is published with --accept
   }));
 
 test('a service without tasks in the target Region gets its command at the cutover, and fails the move until it runs', () =>
-  withApplication(async (stage, gdf) => {
+  withOneCache(async (stage, gdf) => {
     stage.ecs.change(stage.ecs.web(away), { desiredCount: 0 });
     await stage.advance(2 * minuteMs);
     const scaleUp = /--region us-west-2 --cluster production --service web --desired-count 1\n\nCutting over/;
@@ -283,7 +289,7 @@ test('a service without tasks in the target Region gets its command at the cutov
   }));
 
 test('old tasks that ECS cannot replace fail the move, until the printed command has stopped them', () =>
-  withApplication(async (stage, gdf) => {
+  withOneCache(async (stage, gdf) => {
     stage.ecs.change(stage.ecs.web(home), {
       runTask: (task, reports) =>
         (/usw2/.test(JSON.stringify(task.environment)) ? failingTask : idleTask)(task, reports),

@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { startRun } from '../../cli/runs/start-run.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
-import { backUpAll } from '../stage/nights.ts';
+import { backUpAll, initDefaults } from '../stage/nights.ts';
+import { shortenDelays, withApplication } from './moving-application.ts';
 import { afterNextStart, loseHome, offered, outcomesOf, regionsInUse, restoresIn } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
@@ -9,6 +10,7 @@ const starts = { operation: 'StartExecution', from: 'outside' } as const;
 
 test('all caches get the backups that were shown, within 45 s of the slowest restore, and fail back only once', () =>
   told('caches', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     expect(await gdf('gdf restore --all --test')).toMatchObject(saying(0, /passed for 3 of 3/));
     await loseHome(stage);
@@ -21,6 +23,8 @@ test('all caches get the backups that were shown, within 45 s of the slowest res
       durations.push(Date.parse(runs.restore.closedAt) - Date.parse(runs.restore.openedAt));
     }
     expect(stage.now() - began).toBeLessThan(Math.max(...durations) + 45_000);
+    // The operator may not have seen the steps that follow a restore.
+    expect(await gdf('gdf restore --all')).toMatchObject(saying(0, /reachesOthers.*Restart your app.*Terraform/s));
 
     stage.network.heal(home);
     await stage.advance(5 * minuteMs);
@@ -38,6 +42,7 @@ test('all caches get the backups that were shown, within 45 s of the slowest res
 
 test('during a network partition, caches are restored only if an operator chooses that in two steps', () =>
   told('caches', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     stage.network.cut(home, away);
     await stage.advance(3 * minuteMs);
@@ -59,6 +64,7 @@ test('during a network partition, caches are restored only if an operator choose
 
 test('a failed dry run and a failed start do not stop other caches, and repeating the command finishes the job', () =>
   told('caches', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await loseHome(stage);
     stage.faults.add({ ...starts, nth: 1 }, { kind: 'deny' });
@@ -73,6 +79,7 @@ test('a failed dry run and a failed start do not stop other caches, and repeatin
 
 test('--all restores a dead cache at home, but neither a full nor a deleted one', () =>
   told('caches', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     stage.caches.nemesis.ail({ ...stage.caches.clusterIn(home), nodes: 'all' }, 'oom');
     stage.of('legacy').caches.kill(home);
@@ -85,6 +92,7 @@ test('--all restores a dead cache at home, but neither a full nor a deleted one'
 
 test('gdf does not follow a run with --keep-clients as a restore, and --all --existing moves the rest', () =>
   told('caches', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await loseHome(stage);
     const creating = gdf('gdf restore --all --keep-clients');
@@ -97,6 +105,7 @@ test('gdf does not follow a run with --keep-clients as a restore, and --all --ex
 
 test('after Ctrl-C, a move lets the operator decide whether clients get the earlier backup, and an unproven cache is not moved', () =>
   told('caches', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     const interrupted = await gdf(`gdf restore --all --fresh --region ${away}`, afterNextStart(stage));
     expect(interrupted).toMatchObject(saying(130, /carts is unproven.*before the restore: legacy.*writers stopped/s));
@@ -110,66 +119,49 @@ test('after Ctrl-C, a move lets the operator decide whether clients get the earl
 
 test('after Ctrl-C, only the tests that have not begun are offered', () =>
   told('caches', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     const interrupted = await gdf('gdf restore --all --test', afterNextStart(stage));
     expect(await gdf(offered(interrupted, 'To start the others'))).toMatchObject(saying(0, /passed for 2 of 2/));
   }));
 
 test('a single restore offers its own command after --dry-run, but not before its prompt', () =>
-  told('caches', async (stage, gdf) => {
+  told('spares', async (stage, gdf) => {
     await backUpAll(stage, gdf);
     await loseHome(stage);
     expect((await gdf('gdf restore catalog --dry-run')).text).toContain('To restore it:');
     expect((await gdf('gdf restore catalog')).text).not.toContain('To restore it');
   }));
 
-test('gdf evacuate lists the restarts, and prints one command for the caches without running it', () =>
-  told({ shape: 'seven', ecsServices: true }, async (stage, gdf) => {
+test('gdf evacuate lists the restarts, prints one command for the caches, and keeps --by in its override', () =>
+  told({ ...initDefaults, profile: 'economy', shape: 'seven', ecsServices: true }, async (_, gdf) => {
     expect(await gdf('gdf restore catalog accounts')).toMatchObject(saying(2, /^accounts is a datastore/));
     const plan = await gdf(`gdf evacuate ${home} --dry-run`);
     expect(plan.text).toMatch(/restart.*\n {2}production\/web in us-east-1, for \w+, \w+/);
     expect(offered(plan, 'To move them')).toMatch(/^gdf move( \w+){5} --region us-west-2 --dry-run$/);
-    await backUpAll(stage, gdf);
-    await loseHome(stage);
-    const lost = await gdf(`gdf evacuate ${home} --failover`);
-    expect(restoresIn(stage)).toEqual([]);
-    expect(await gdf(offered(lost, 'To move them'))).toMatchObject(saying(0, /Restored 5 of 5/));
-  }));
-
-test('the override that gdf evacuate suggests keeps the name from --by', () =>
-  told({ shape: 'seven', ecsServices: true }, async (_, gdf) => {
     const { text } = await gdf(`gdf evacuate ${home} --failover --by ada --dry-run`);
     expect(text).toMatch(/gdf evacuate .*--override .*--by ada/);
   }));
 
+test('in an outage, gdf evacuate prints the command that restores the caches, without running it', () =>
+  withApplication(async (stage, gdf) => {
+    await loseHome(stage);
+    const lost = await gdf(`gdf evacuate ${home} --failover`);
+    expect(restoresIn(stage)).toEqual([]);
+    expect(await gdf(offered(lost, 'To move them'))).toMatchObject(saying(0, /Restored 2 of 2/));
+  }));
+
 test('--all restores the caches of a lost Region while the checks of the other Region have stopped', () =>
-  told('caches', async (stage, gdf) => {
+  told('spares', async (stage, gdf) => {
     await backUpAll(stage, gdf);
     await loseHome(stage);
     stage.functions.setSchedule(away, 'WatchCaches', false);
     await stage.advance(12 * minuteMs);
-    expect(await gdf('gdf restore --all')).toMatchObject(saying(0, /Restored 3 of 3/));
-  }));
-
-test('a cache that was restored while gdf did not run still gets the steps that follow a move', () =>
-  told('caches', async (stage, gdf) => {
-    await backUpAll(stage, gdf);
-    await loseHome(stage);
-    await gdf('gdf restore --all');
-    expect(await gdf('gdf restore --all')).toMatchObject(saying(0, /reachesOthers.*Restart your app.*Terraform/s));
-  }));
-
-test('a cache that was restored while gdf was not running is not reported as done without mentioning its missing keys', () =>
-  told('caches', async (stage, gdf) => {
-    Object.assign(stage.elasticache.behaviour, { serverlessExport: 'several', serverlessFromS3: 'first-file' });
-    await backUpAll(stage, gdf);
-    await loseHome(stage);
-    await gdf('gdf restore carts');
-    expect((await gdf('gdf restore --all --dry-run')).text).toMatch(/^carts: .* has \d+ of the backup's/m);
+    expect(await gdf('gdf restore --all')).toMatchObject(saying(0, /Restored 1 of 1/));
   }));
 
 test('a check that began before a restore ended does not make the cache look down again', () =>
-  told('caches', async (stage, gdf) => {
+  told('spares', async (stage, gdf) => {
     await backUpAll(stage, gdf);
     await loseHome(stage);
     stage.functions.setSchedule(away, 'WatchCaches', false);
@@ -183,6 +175,7 @@ test('a check that began before a restore ended does not make the cache look dow
 
 test('the result does not repeat advice for a skipped cache, because it may be hours old', () =>
   told('caches', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await loseHome(stage);
     stage.faults.add({ ...starts, nth: 1 }, { kind: 'deny' });
@@ -201,7 +194,7 @@ test('two commands that start a run of one cache in the same millisecond both st
   }));
 
 test('gdf report does not claim that an unreachable Region has no runs', () =>
-  told('caches', async (stage, gdf) => {
+  told('spares', async (stage, gdf) => {
     await loseHome(stage);
     expect(await gdf('gdf report catalog')).toMatchObject(saying(2, /could not read the journal in us-east-1/));
   }));

@@ -2,10 +2,11 @@ import { expect, test } from '@jest/globals';
 import { minute } from '../scenarios/moves.ts';
 import { backUpAll, collectIncidents, initDefaults } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
+import { shortenDelays } from './moving-application.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
 /** One service uses the datastores `sessions` and `accounts` and five backed-up caches, without peering. */
-const seven = { ...initDefaults, shape: 'seven', ecsServices: true } as const;
+const seven = { ...initDefaults, profile: 'economy', shape: 'seven', ecsServices: true } as const;
 const caches = { ...initDefaults, shape: 'caches', ecsServices: true } as const;
 
 const warnings = ({ text }: { readonly text: string }) => text.match(/Moving only .*/g) ?? [];
@@ -21,6 +22,7 @@ const startSlowRestore = (stage: Stage, { name, region }: { name: string; region
 
 test('each planned move warns once about the caches that it leaves behind, and is not refused', () =>
   told(seven, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     for (const command of [
       'switchover sessions',
@@ -49,7 +51,8 @@ test('each planned move warns once about the caches that it leaves behind, and i
   }));
 
 test('if only a datastore is dead, its request names gdf move, and the split is paged within seven minutes', () =>
-  told(seven, async (stage, gdf) => {
+  told({ ...seven, profile: 'fast' }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     stage.of('sessions').caches.kill(home);
     await stage.advance(4 * minute);
@@ -73,6 +76,7 @@ test('if only a datastore is dead, its request names gdf move, and the split is 
 
 test('in a lost Region, the warnings advise a restore, and caches that move together are not left behind', () =>
   told(seven, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     stage.network.blackout(home);
     await stage.advance(6 * minute);
@@ -104,6 +108,7 @@ test('an approval does not warn about the caches that are already being restored
 
 test('a batch warns about the cache that it skips, and the exit status is 1 once the split is paged', () =>
   told(caches, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     // The serverless cache has not passed a restore test.
     const result = await gdf(`gdf restore --all --fresh --region ${away}`);
@@ -117,13 +122,14 @@ test.each([
   ['cannot be listed', 4, 7, true],
 ])('during a restore that %s, a split is paged after %d to %d minutes', (_, fromMinutes, toMinutes, isDenied) =>
   told(caches, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await gdf(`gdf restore catalog --fresh --region ${away}`);
     const splitAt = stage.now();
     const [incident] = await splitIncidents(stage, async () => {
       if (isDenied) stage.faults.add({ function: 'Restart', service: 'states' }, { kind: 'deny' });
       await startSlowRestore(stage, { name: 'legacy', region: away });
-      await stage.advance(20 * minute);
+      await stage.advance(toMinutes * minute);
     });
     expect(Number(incident?.at) - splitAt).toBeGreaterThan(fromMinutes * minute);
     expect(Number(incident?.at) - splitAt).toBeLessThan(toMinutes * minute);
@@ -143,6 +149,6 @@ test('the way out of a late restore warns that it leaves the other caches behind
   }));
 
 test('a game day warns that it moves only its own datastore', () =>
-  told({ ...seven, gameDays: true }, async (_, gdf) => {
+  told({ ...initDefaults, shape: 'application', gameDays: true }, async (_, gdf) => {
     expect(await gdf('gdf game-day sessions --dry-run')).toMatchObject(saying(0, /Moving only sessions to us-west-2/));
   }));
