@@ -4,6 +4,7 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import { untilApprovalRequested } from '../scenarios/moves.ts';
 import { backUpAll, initDefaults } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
+import { shortenDelays } from './moving-application.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
 type Input = Record<string, unknown>;
@@ -76,6 +77,7 @@ test('after the loss of a Region, a held run points to the open request, and an 
 
 test('the inputs in the list of remaining tasks, and in the outputs, bring a restored cache home', () =>
   told({ ...initDefaults, profile: 'economy', shape: 'application' }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     stage.network.blackout(home);
     await stage.advance(5 * minuteMs);

@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import type { Gdf } from '../stage/actors/gdf.ts';
 import type { Stage } from '../stage/stage.ts';
+import { shortenDelays } from './moving-application.ts';
 import { loseHome } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
@@ -29,6 +30,7 @@ test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
   'a dead cache is restored with its upgraded engine: %s',
   (shape) =>
     told(shape, async (stage, gdf) => {
+      shortenDelays(stage);
       await changeAfterBackup(stage, gdf, [redis, valkey]);
       stage.caches.kill(home);
       await stage.advance(3 * minuteMs);
@@ -66,6 +68,7 @@ test('an engine that the other Region does not support is paged within an hour, 
 
 test('a backup from a later engine version keeps that version, and the dry run warns about it', () =>
   told('cache', async (stage, gdf) => {
+    shortenDelays(stage);
     await changeAfterBackup(stage, gdf, [{ engine: 'valkey', engineVersion: '7.2.6' }, redis]);
     const warning = /would run Valkey 7.2 like its backup, but the cache runs Redis OSS 7.1/;
     expect(await gdf('gdf restore catalog')).toMatchObject(saying(1, warning));

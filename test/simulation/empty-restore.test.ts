@@ -3,6 +3,7 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import type { Gdf } from '../stage/actors/gdf.ts';
 import { backUpAll } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
+import { shortenDelays } from './moving-application.ts';
 import { afterNextStart, caches, loseHome, offered, outcomesOf, regionsInUse, restoresIn } from './several-caches.ts';
 import { away, home, inUse, saying, told } from './with-gdf.ts';
 
@@ -24,6 +25,7 @@ test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
   'after an empty restore, the next restore has the new keys and none of the old ones: %s',
   (shape) =>
     told(shape, async (stage, gdf) => {
+      shortenDelays(stage);
       await backUpJobs(stage, gdf);
       await loseHome(stage);
       expect(await gdf(empty)).toMatchObject(
@@ -49,6 +51,7 @@ test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
 
 test('until the empty cache has a backup, a restore starts empty again', () =>
   told('spares', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpJobs(stage, gdf);
     stage.caches.kill(home);
     await stage.advance(3 * minuteMs);
@@ -65,6 +68,7 @@ test('until the empty cache has a backup, a restore starts empty again', () =>
 
 test('the first backup of an empty cache is good, even if the list of restores cannot be written', () =>
   told('cache', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpJobs(stage, gdf);
     await loseHome(stage);
     for (const each of ['CloseRestore', 'MeasureBackups'])
@@ -76,6 +80,7 @@ test('the first backup of an empty cache is good, even if the list of restores c
 
 test('alongside a working cache, the offered commands move clients to the empty cluster, and moving back requires --accept', () =>
   told('spares', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpJobs(stage, gdf);
     const created = await gdf(offered(await gdf(`${empty} --dry-run`), 'To restore it without data'));
     expect(created).toMatchObject(saying(1, /Clients were not moved/));
@@ -112,6 +117,7 @@ test.each([
 
 test('several caches start empty with one command, and the others get their backups', () =>
   told('caches', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await loseHome(stage);
     const created = await gdf('gdf restore legacy carts --empty --keep-clients');

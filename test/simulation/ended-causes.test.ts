@@ -13,6 +13,7 @@ import {
 } from '../stage/ended-causes.ts';
 import { backUpAll, initDefaults } from '../stage/nights.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
+import { shortenDelays } from './moving-application.ts';
 import { loseHome, offered } from './several-caches.ts';
 import { away, home, told } from './with-gdf.ts';
 
@@ -62,6 +63,7 @@ test("a suspect backup's incident stays open until a backup is accepted, and the
 
 test('a good backup in the other Region resolves the incident after a cutover', () =>
   told(asInit('spares'), async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await failBackup(stage, gdf);
     await loseHome(stage);
@@ -105,6 +107,7 @@ test('without the journal, a failed backup opens an incident that asks to be res
 
 test('a backup and a passed test do not resolve a failed restore, but a restore in the other Region does', () =>
   told(asInit('spares'), async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await failCreation(stage, gdf, `--fresh --region ${away}`);
     await gdf('gdf backup catalog');

@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { backUpAll } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
+import { shortenDelays } from './moving-application.ts';
 import { loseHome, offered, regionsInUse } from './several-caches.ts';
 import { away, home, inUse, saying, told } from './with-gdf.ts';
 
@@ -12,6 +13,7 @@ const lastPage = (stage: Stage, subject: RegExp): string =>
 
 test('on a calm day, only --existing --accept moves clients into an isolated network', () =>
   told({ shape: 'isolated', ecsServices: true }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     expect(await gdf('gdf restore catalog --test')).toMatchObject(saying(0, /^(?!.*isolated).*test passed/s));
     expect(await gdf('gdf ready')).toMatchObject(saying(0, /is isolated.*do not resolve in the isolated VPC/s));
@@ -32,6 +34,7 @@ test('on a calm day, only --existing --accept moves clients into an isolated net
 
 test('after a Regional outage, clients wait for the acceptance, and again the second time', () =>
   told('isolated', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await loseHome(stage);
     await stage.advance(3 * minuteMs);
@@ -63,6 +66,7 @@ test('after a Regional outage, clients wait for the acceptance, and again the se
 
 test('a lost cluster is restored at home, with or without a spare, and no advice offers the isolated network', () =>
   told('isolated-caches', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     for (const name of ['catalog', 'legacy']) stage.of(name).caches.kill(home);
     await stage.advance(6 * minuteMs);
@@ -83,6 +87,7 @@ test('a lost cluster is restored at home, with or without a spare, and no advice
 
 test('a batch creates every cluster, and moves only the clients that can reach theirs', () =>
   told({ shape: 'isolated-caches', fewerWakes: 'grouped' }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     expect((await gdf('gdf ready')).text).toMatch(/catalog, legacy: The network in us-west-2 is isolated/);
     await loseHome(stage);

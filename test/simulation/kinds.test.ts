@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
 import type { Gdf } from '../stage/actors/gdf.ts';
 import type { Stage } from '../stage/stage.ts';
+import { shortenDelays } from './moving-application.ts';
 import { away, home, inUse, saying, told } from './with-gdf.ts';
 
 const [first, spare] = [
@@ -53,6 +54,7 @@ test.each([
   'if AWS responds to a restore from S3 with %s, the cache stays unproven',
   (serverlessFromS3, status, words) =>
     told('serverless', async (stage, gdf) => {
+      shortenDelays(stage);
       Object.assign(stage.elasticache.behaviour, { serverlessExport: 'several', serverlessFromS3 });
       await backUp(stage, gdf);
       expect(await gdf('gdf restore catalog --test')).toMatchObject(saying(status, words));
@@ -76,6 +78,7 @@ test('an export in an unknown layout fails clearly, and an unproven cache is res
 
 test('a restore that loads the data proves a serverless cache in both Regions, so that it can fail back', () =>
   told('serverless', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUp(stage, gdf);
     await stage.advance(2 * minuteMs);
     stage.network.blackout(home);
@@ -92,6 +95,7 @@ test('a restore that loads the data proves a serverless cache in both Regions, s
 
 test('a restore under the name that clients are still connecting to does not prove the cache', () =>
   told('serverless', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUp(stage, gdf);
     await stage.people.deleteCluster(first);
     await stage.advance(10 * minuteMs);
@@ -101,6 +105,7 @@ test('a restore under the name that clients are still connecting to does not pro
 
 test('a restore succeeds even if its proof cannot be stored', () =>
   told('serverless', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUp(stage, gdf);
     await stage.advance(2 * minuteMs);
     stage.network.blackout(home);
@@ -111,6 +116,7 @@ test('a restore succeeds even if its proof cannot be stored', () =>
 
 test('a restore that loads part of the data leaves the cache unproven, and the plan of an evacuation says so', () =>
   told('serverless', async (stage, gdf) => {
+    shortenDelays(stage);
     Object.assign(stage.elasticache.behaviour, { serverlessExport: 'several', serverlessFromS3: 'first-file' });
     await backUp(stage, gdf);
     await stage.advance(2 * minuteMs);
@@ -124,6 +130,7 @@ test('a restore that loads part of the data leaves the cache unproven, and the p
 
 test('clients move to a serverless cache that loaded nothing only if an operator accepts that, even in an outage', () =>
   told('serverless', async (stage, gdf) => {
+    shortenDelays(stage);
     stage.elasticache.behaviour.serverlessFromS3 = 'empty';
     await backUp(stage, gdf);
     await stage.advance(2 * minuteMs);
@@ -140,6 +147,7 @@ test('clients move to a serverless cache that loaded nothing only if an operator
 
 test('a serverless cache without application keys counts as empty and is restored, but the heartbeat does not prove it', () =>
   told('serverless', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUp(stage, gdf);
     stage.caches.flush(home);
     await stage.advance(minuteMs);
@@ -198,6 +206,7 @@ test('a serverless cache whose keys expire before any test can be moved away and
 
 test.each([true, false])('a test passes, and mentions port 6380 unless it is open: %s', (isReaderPortOpen) =>
   told('serverless', async (stage, gdf) => {
+    shortenDelays(stage);
     stage.caches.behaviour.isReaderPortOpen = isReaderPortOpen;
     await backUp(stage, gdf);
     const { status, text } = await gdf('gdf restore catalog --test');

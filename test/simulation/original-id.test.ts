@@ -1,11 +1,13 @@
 import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { backUpAll } from '../stage/nights.ts';
+import { shortenDelays } from './moving-application.ts';
 import { offered } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
 test('the printed commands bring caches back to their original hosts, except a standalone node', () =>
   told({ shape: 'caches', dns: 'none' }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await gdf('gdf restore carts --test');
     const host = stage.see.published(home)?.primary;
@@ -29,6 +31,7 @@ test('the printed commands bring caches back to their original hosts, except a s
 
 test('with both IDs taken, --fresh says how to free the original, and compares the hosts afterwards', () =>
   told({ shape: 'spares', dns: 'none' }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     const fresh = 'gdf restore catalog --fresh';
     expect(await gdf(fresh)).toMatchObject(saying(0, /need the new.*Step 1.*the host[^\n]* to \S+use1-b\./s));

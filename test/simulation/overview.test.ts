@@ -4,6 +4,7 @@ import { failingTask } from '../../sandbox/aws/services/ecs/model.ts';
 import { type Gdf, openGdf } from '../stage/actors/gdf.ts';
 import { backUpAll, initDefaults, regionOutageAndFailback } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
+import { shortenDelays } from './moving-application.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
 const seven = { ...initDefaults, shape: 'seven', profile: 'economy' } as const;
@@ -58,6 +59,7 @@ test.each([{}, { ecsServices: true } as const])(
   'seven caches fit on one screen throughout the loss of a Region: %j',
   (more) =>
     told({ ...seven, ...more }, async (stage, gdf) => {
+      shortenDelays(stage);
       const caches = Object.keys(stage.config.backups ?? {});
       await expectTrueRows(stage, gdf);
       for (const name of caches) stage.of(name).caches.store(home, 200);
@@ -80,7 +82,7 @@ test.each([{}, { ecsServices: true } as const])(
       expect((await gdf('gdf ready')).text).toMatch(/^sessions +if approved/m);
 
       const recovery = Promise.all([gdf('gdf approve --all'), gdf('gdf restore --all')]);
-      await stage.advance(2 * minuteMs);
+      await stage.advance(minuteMs);
       await expectOneScreen(stage, gdf);
       expect(await recovery).toMatchObject([{ status: 0 }, { status: 0 }]);
       await stage.advance(6 * minuteMs);

@@ -3,6 +3,7 @@ import { renderLine } from '../../cli/output/text.ts';
 import { wrapLine } from '../../cli/output/wrap-line.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { backUpAll, initDefaults } from '../stage/nights.ts';
+import { shortenDelays } from './moving-application.ts';
 import { afterNextStart, caches, loseHome, offered, outcomesOf, regionsInUse, restoresIn } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
@@ -63,6 +64,7 @@ test('without --yes, gdf restore --all starts no restore until the operator conf
 
 test('a restored cache shows the notes of the run that moved its clients, not of a later run that moved none', () =>
   told('caches', async (stage, gdf) => {
+    shortenDelays(stage);
     Object.assign(stage.elasticache.behaviour, { serverlessExport: 'several', serverlessFromS3: 'first-file' });
     await backUpAll(stage, gdf);
     await loseHome(stage);

@@ -3,6 +3,7 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import { Report } from '../../report/contract.ts';
 import type { Gdf, GdfOutput } from '../stage/actors/gdf.ts';
 import { backUpAll } from '../stage/nights.ts';
+import { shortenDelays } from './moving-application.ts';
 import { loseHome } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
@@ -66,6 +67,7 @@ test('after restores into an isolated network, status offers one cutover, and th
 
 test('if the home Region recovers before the cutover, status first offers to delete the restored cluster', () =>
   told('isolated', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await loseHome(stage);
     await gdf('gdf restore catalog');
@@ -79,6 +81,7 @@ test('if the home Region recovers before the cutover, status first offers to del
 
 test('a cluster that was created before the outage adds nothing to the downtime', () =>
   told('isolated', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     const first = await gdf(`gdf restore catalog --region ${away} --empty --keep-clients`);
     expect(first).toMatchObject(saying(0, /--existing.*--accept/));
@@ -94,6 +97,7 @@ test('a cluster that was created before the outage adds nothing to the downtime'
 
 test('status stops offering a cutover once there is a newer backup', () =>
   told('spares', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await gdf('gdf restore catalog --keep-clients');
     expect((await gdf('gdf status catalog')).text).toContain('waiting for a cutover');
@@ -103,6 +107,7 @@ test('status stops offering a cutover once there is a newer backup', () =>
 
 test('the offer of a cutover to the other Region says that applications need a path and a host', () =>
   told({ shape: 'spares', dns: 'none' }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await gdf(`gdf restore catalog --region ${away} --keep-clients`);
     expect((await gdf('gdf status')).text).toMatch(/waiting for a cutover.*network path.*need the new host/s);
@@ -110,6 +115,7 @@ test('the offer of a cutover to the other Region says that applications need a p
 
 test('status offers a rollback despite a newer backup, but not once the current data is accepted', () =>
   told('spares', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await gdf(`gdf restore catalog --backup ${/catalog-\d{12}/.exec((await gdf('gdf backups catalog')).text)}`);
     await gdf('gdf backup catalog');
@@ -120,6 +126,7 @@ test('status offers a rollback despite a newer backup, but not once the current 
 
 test('the report of a planned move does not assume that the writers kept running', () =>
   told('spares', async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     expect(await gdf(`gdf move --region ${away} --writers-stopped`)).toMatchObject({ status: 0 });
     expect((await readReport(gdf)).figures[0]?.note).toMatch(/unless the writers were stopped/);

@@ -3,6 +3,7 @@ import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import type { Gdf } from '../stage/actors/gdf.ts';
 import { backUpAll, collectIncidents, flapping } from '../stage/nights.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
+import { shortenDelays } from './moving-application.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
 const first = { region: home, id: 'catalog-use1' };
@@ -142,6 +143,7 @@ test.each(['spares', 'lone-node'] as const)(
   '%s: a replaced node sends no OK, and its page leads to a rollback',
   (shape) =>
     play(shape, [/ALARM resolved/, /EMPTIED/], async (stage, gdf) => {
+      shortenDelays(stage);
       stage.caches.kill(first);
       await stage.advance(5 * minuteMs);
       stage.caches.restart(first);

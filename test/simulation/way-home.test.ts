@@ -4,6 +4,7 @@ import type { Gdf } from '../stage/actors/gdf.ts';
 import { moveToSpare, startForgottenWriter } from '../stage/forgotten-writer.ts';
 import { backUpAll, collectIncidents, initDefaults } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
+import { shortenDelays } from './moving-application.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
 const settings = { ...initDefaults, profile: 'economy' } as const;
@@ -26,6 +27,7 @@ const followStatus = async (stage: Stage, gdf: Gdf['run']): Promise<readonly str
 
 test('after the loss of a Region, the page and gdf status have one list, which leads home and to one last page', () =>
   told({ ...settings, shape: 'application', ecsServices: true }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     const incidents = await collectIncidents(stage, async () => {
       stage.network.blackout(home);
@@ -86,6 +88,7 @@ test('the page that ends an outage names a restored cluster that clients never u
 
 test('the last page waits while the clusters cannot be read, and is sent again if SNS rejects it', () =>
   told({ ...settings, shape: 'spares' }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await gdf('gdf restore catalog --fresh');
     await wait(stage, 25);
@@ -109,6 +112,7 @@ test.each([
   ['of several caches', 'caches', [['catalog'], ['carts', 'legacy']]],
 ] as const)('the incident for the clients %s that have moved ends with the last move home', (_, shape, moves) =>
   told({ ...settings, shape }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     stage.network.blackout(home);
     await wait(stage, 5);
@@ -129,6 +133,7 @@ test.each([
 
 test('that incident ends with the clean-up if the clients were moved to their home Region', () =>
   told({ ...settings, shape: 'spares' }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await gdf(`gdf move --region ${away} --keep-writing`);
     await wait(stage, 10);
@@ -169,6 +174,7 @@ test('a failback is on no list until the cache at home is up again', () =>
 
 test('after an interrupted move, gdf status offers only to continue it, and its dry run says how to lose nothing', () =>
   told({ ...settings, shape: 'spares' }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await gdf(`gdf move --region ${away} --keep-writing`);
     await wait(stage, 10);
@@ -182,6 +188,7 @@ test('after an interrupted move, gdf status offers only to continue it, and its 
 
 test('after an interrupted move away from home, gdf status offers to continue it before any single cutover', () =>
   told({ ...settings, shape: 'spares' }, async (stage, gdf) => {
+    shortenDelays(stage);
     await backUpAll(stage, gdf);
     await gdf(`gdf restore catalog --region ${away} --keep-clients`);
     expect(await gdf('gdf status')).toMatchObject(
