@@ -28,7 +28,7 @@ export const jsonCodec = (model: ServiceModel): Codec => {
       return model.raw ? JSON.parse(json) : await jsonShapes.createDeserializer().read(operation.input, json);
     },
     encodeResponse: (operation, output, requestId) =>
-      respond(200, model.raw ? toBytes(JSON.stringify(output ?? {})) : serialiseOutput(operation, output ?? {}), {
+      respond(200, model.raw ? toBytes(JSON.stringify(output ?? {})) : serialiseOnce(operation, output ?? {}), {
         'x-amzn-requestid': requestId,
       }),
     encodeError: (error, requestId) =>
@@ -41,6 +41,15 @@ export const jsonCodec = (model: ServiceModel): Codec => {
         },
       ),
   };
+};
+
+const frozenOutputs = new WeakMap<object, Uint8Array>();
+
+/** A service freezes an output to promise that nothing in it will change. */
+const serialiseOnce = (operation: OperationModel, output: object): Uint8Array => {
+  const body = frozenOutputs.get(output) ?? serialiseOutput(operation, output);
+  if (Object.isFrozen(output)) frozenOutputs.set(output, body);
+  return body;
 };
 
 const serialiseOutput = (operation: OperationModel, output: unknown): Uint8Array => {

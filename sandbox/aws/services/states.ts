@@ -15,14 +15,9 @@ import type {
 import { type ExecutionOutcome, TaskTokens } from '../../workflow.ts';
 import type { Call, Operation, Service } from '../service.ts';
 import { Executions } from './states/executions.ts';
+import { getHistoryPage } from './states/history-pages.ts';
 import { type MachineSpec, Machines, type StatesDependencies } from './states/machines.ts';
-import {
-  describeExecution,
-  describeMachine,
-  paginateStatesApi,
-  toExecutionListItem,
-  withoutData,
-} from './states/views.ts';
+import { describeExecution, describeMachine, paginateStatesApi, toExecutionListItem } from './states/views.ts';
 
 export type { StatesDependencies } from './states/machines.ts';
 
@@ -138,11 +133,8 @@ const createExecutionOperations = ({
     );
     return { executions: items, nextToken };
   },
-  GetExecutionHistory: (input: GetExecutionHistoryInput, { region }: Call) => {
-    const { events } = executions.get(input.executionArn ?? '', region).run.log;
-    const { items, nextToken } = paginateStatesApi(input.reverseOrder ? events.toReversed() : events, input);
-    return { events: input.includeExecutionData === false ? items.map(withoutData) : items, nextToken };
-  },
+  GetExecutionHistory: (input: GetExecutionHistoryInput, { region }: Call) =>
+    getHistoryPage(executions.get(input.executionArn ?? '', region).run.log.events, input),
 });
 
 const createTaskOperations = ({ getTaskTokens }: OperationDependencies): Record<string, Operation> => ({
