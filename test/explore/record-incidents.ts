@@ -55,7 +55,8 @@ export const readDamage = ({ history, elasticache, see }: Stage, cluster: Cluste
   if (status === 'deleting') return 'deleting';
   if (see.serves(cluster)) return undefined;
   const condition = history.entries.findLast(
-    ({ name, detail }) => detail?.cluster === cluster.id && /^redis:(up|partial|down|frozen)$/.test(name),
+    ({ kind, name, detail }) =>
+      kind === 'fault' && detail?.cluster === cluster.id && /^redis:(up|partial|down|frozen)$/.test(name),
   );
   if (condition?.name === 'redis:partial') return 'some shards';
   return condition && condition.name !== 'redis:up' ? 'all shards' : undefined;

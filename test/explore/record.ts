@@ -459,10 +459,10 @@ const note = (stage: Stage, { story, wires, ledger }: News & { readonly ledger: 
     if (story.isCache && write.cluster !== story.looks.at(-1)?.cluster) story.strayWrites.push(write);
     if (!write.tag.startsWith(ASIDE)) story.writes.push(write);
   }
-  if (!name.startsWith('elasticache:') || !JSON.stringify(detail).includes(story.name)) return;
-  if (name === 'elasticache:promotion-accepted')
+  const isAboutStory = () => JSON.stringify(detail).includes(story.name);
+  if (name === 'elasticache:promotion-accepted' && isAboutStory())
     story.promotions.push({ at, to: of('to'), until: Infinity, isSwitchover: isSwitchingOver(stage, of('to')) });
-  if (name === 'elasticache:writable')
+  if (name === 'elasticache:writable' && isAboutStory())
     for (const each of story.promotions) if (each.to === region) each.until = Math.min(each.until, at);
 };
 
