@@ -21,6 +21,22 @@ test('a seed repeats a run exactly, with or without the wire protocols', async (
   expect(inBytes.history).toEqual(run.history);
 });
 
+test('backed-up caches make the same calls at the same times, with or without the wire protocols', async () => {
+  const scenario = {
+    name: 'idle',
+    about: 'Waits.',
+    shape: 'caches',
+    play: (stage: Stage) => stage.advance(600_000),
+  } as const;
+  const listCalls = async (bypassesSdk: boolean) =>
+    (await simulateRun({ seed: 8, scenario, bypassesSdk: () => bypassesSdk })).history.map(
+      ({ at, name, region, detail }) => `${at} ${name} ${region} ${detail?.outcome}`,
+    );
+  const calls = await listCalls(true);
+  expect(calls).toContainEqual(expect.stringContaining('s3:ListObjectsV2'));
+  expect(await listCalls(false)).toEqual(calls);
+});
+
 test('the checkers know the true state: a promotion of a healthy primary is false, and lost writes are counted', async () => {
   let cutAt = 0;
   const play = async ({ network, people, primary, preferred, now, advance }: Stage): Promise<void> => {

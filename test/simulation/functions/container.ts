@@ -8,10 +8,11 @@ import type { FunctionSpec, RoleCredentials } from '../../../sandbox/lambda.ts';
 import { wireRequest } from '../../support/direct-transport.ts';
 import type { Code } from './handlers.ts';
 import { logLines, meterLines } from './lines.ts';
-import { answerOf, asked, isJournalWrite, services, traceOf } from './requests.ts';
+import { answerOf, asked, directServiceOf, isJournalWrite, traceOf } from './requests.ts';
 import { type Passed, type Sent, withInterceptor } from './sending.ts';
 import type { Surroundings } from './surroundings.ts';
 import { networkWhile } from './surroundings.ts';
+import { unsigned } from './unsigned.ts';
 
 export interface ContainerOptions {
   readonly code: Code;
@@ -63,7 +64,7 @@ export class Container {
       clock,
       log: logLines(spec.environment.POWERTOOLS_SERVICE_NAME ?? spec.name, { clock, say }),
       meter: meterLines({ clock, say }),
-      transport: (deadlines) => this.#handler(deadlines),
+      transport: (deadlines) => unsigned(this.#handler(deadlines)),
       credentials,
       onPage: (page) => this.#around?.onPage(page),
       network: networkWhile(
@@ -155,7 +156,7 @@ export class Container {
     const { bypassesSdk, turn } = this.#surroundings;
     const operation = command.constructor.name.replace(/Command$/, '');
     const invocation = this.invocation?.awsRequestId;
-    const service = services[String(client.config.serviceId)];
+    const service = directServiceOf(client.config.serviceId, operation);
     const region = getServingRegion(service ?? '', await asked(client.config.region));
     const key = () =>
       `${invocation} ${client.config.serviceId} ${region} ${operation} ${JSON.stringify(command.input)}`;

@@ -3,7 +3,7 @@ import type { LambdaContext } from '../../../functions/middleware/step.ts';
 import type { WireResponse } from '../../../sandbox/aws/protocols/wire.ts';
 
 /** The signing name of each service, by the name that the SDK uses. */
-export const services: Readonly<Record<string, string>> = {
+const services: Readonly<Record<string, string>> = {
   CloudWatch: 'monitoring',
   DynamoDB: 'dynamodb',
   ECS: 'ecs',
@@ -11,11 +11,17 @@ export const services: Readonly<Record<string, string>> = {
   EventBridge: 'events',
   Lambda: 'lambda',
   'Route 53': 'route53',
+  S3: 's3',
+  'Secrets Manager': 'secretsmanager',
   SFN: 'states',
   SNS: 'sns',
   SQS: 'sqs',
   SSM: 'ssm',
 };
+
+/** The signing name of the service, if the call can do without the SDK. Only the SDK can stream an S3 object. */
+export const directServiceOf = (serviceId: unknown, operation: string): string | undefined =>
+  serviceId === 'S3' && operation !== 'ListObjectsV2' ? undefined : services[String(serviceId)];
 
 /** A client's Region, which may be given as a function. */
 export const asked = async (region: unknown): Promise<string> =>

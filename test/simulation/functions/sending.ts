@@ -4,6 +4,7 @@ import { SSMClient } from '@aws-sdk/client-ssm';
 import { externalDataInterceptor } from '@smithy/core/config';
 import type { HttpHandler, HttpRequest, HttpResponse } from '@smithy/core/protocols';
 import type { HttpHandlerOptions } from '@smithy/types';
+import { omitSignatures, type SigningConfig } from './unsigned.ts';
 
 /** The options that an intercepted command passes to its request handler. */
 export interface Passed extends HttpHandlerOptions {
@@ -17,7 +18,7 @@ export interface Passed extends HttpHandlerOptions {
 
 /** The parts of an SDK client and a command that are used here. */
 export interface Sent {
-  readonly client: { readonly config: { readonly requestHandler: HttpHandler; readonly [name: string]: unknown } };
+  readonly client: { readonly config: SigningConfig & { readonly [name: string]: unknown } };
   readonly command: { readonly input: object; readonly constructor: { readonly name: string } };
   /** Sends the command through the SDK. */
   readonly send: (passed: Passed) => Promise<unknown>;
@@ -43,6 +44,7 @@ export const interceptSdkClients = (): void => {
   const prototype: object = Object.getPrototypeOf(SSMClient.prototype);
   const original: Send = Reflect.get(prototype, 'send');
   const send: Send = function (command, options, callback) {
+    omitSignatures(this.config);
     const intercept = interceptors.get(this.config.requestHandler);
     if (!intercept || callback !== undefined) return original.call(this, command, options, callback);
     const own = async (passed: Passed) => original.call(this, command, { ...options, ...passed });

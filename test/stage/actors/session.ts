@@ -2,6 +2,7 @@ import type { Session } from '../../../cli/aws/session.ts';
 import { formatSessionFlags } from '../../../cli/aws/session.ts';
 import { buildClientOptions } from '../../../functions/aws/clients.ts';
 import { sleep } from '../../../sandbox/clock.ts';
+import { unsigned } from '../../simulation/functions/unsigned.ts';
 import type { SimulatedWorld } from '../../simulation/world.ts';
 import { directTransport } from '../../support/direct-transport.ts';
 
@@ -12,7 +13,7 @@ const timeoutMs = 2500;
 export const sessionIn = ({ config, clock, front }: SimulatedWorld): Session => {
   const link: Session['link'] = {
     credentials: { accessKeyId: 'sandbox', secretAccessKey: 'sandbox' },
-    transport: (deadlines) => directTransport(front, 'outside', { clock, ...deadlines }),
+    transport: (deadlines) => unsigned(directTransport(front, 'outside', { clock, ...deadlines })),
     log: { info: () => {}, warn: () => {} },
   };
   return {
