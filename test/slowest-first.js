@@ -6,9 +6,8 @@ import { divideIntoShards } from './suite/shards.ts';
 /** A file that waits runs alongside one that computes, and each part ends with short files, so that no core is idle. */
 const slowest = [
   /\/test\/scenarios\./,
-  /\/packed\.world\.test\.ts$/,
   // These wait for minutes in real time, while the others keep two cores busy.
-  /\/(break-glass|break-glass-trouble|blackout)\.world\.test\.ts$/,
+  /\/(packed|in-place|move|blackout)\.world\.test\.ts$/,
   // These are CPU-heavy, and run while the next ones wait for servers.
   /\/(explore|capabilities)\.test\.ts$/,
   /\/test\/(proxy|clients|cli)\/.*\.world\.test\.ts$/,

@@ -79,7 +79,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/upgrade/in-place.world.test.ts',
     'test/upgrade/rights.world.test.ts',
   ],
-  "The runbook's commands for the AWS CLI. They wait for minutes in real time.": [
+  "The runbook's commands for the AWS CLI. Each starts the CLI many times, against real servers.": [
     'test/world/break-glass.world.test.ts',
     'test/world/break-glass-trouble.world.test.ts',
   ],
@@ -91,9 +91,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   ],
   'Many invalid responses from AWS and the caches.': ['test/properties/from-services.test.ts'],
   'Keys that expire on real servers, in real time.': ['test/functions/redis/expired-backup.test.ts'],
-  'Four moves of an application on real servers. Each waits for its restart in real time.': [
-    'test/world/move.world.test.ts',
-  ],
+  'Four moves of an application on real servers.': ['test/world/move.world.test.ts'],
   'Further configurations on real servers. Each synthesises its own stacks, and starts many servers.': [
     'test/cli/backup-tasks.world.test.ts',
     'test/cli/init.world.test.ts',
