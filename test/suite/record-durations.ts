@@ -22,7 +22,7 @@ const seconds = new Map(
 const files = globSync('test/**/*.test.ts').sort();
 const missing = files.filter((file) => !seconds.has(file));
 if (missing.length > 0) {
-  console.error(`record-durations: the last run left out ${missing.length} test files: run script/test --all first`);
+  console.error(`record-durations: ${missing.length} test files have no result: run script/test --all first`);
   process.exit(2);
 }
 const durations = Object.fromEntries(files.map((file) => [file, seconds.get(file)]));

@@ -136,6 +136,7 @@ const readCall = async (incoming: IncomingMessage): Promise<Call> => {
 /** Delays describing a stack until it has settled, because the AWS CLI would wait 30 s before polling again. */
 export const forward = async (port: number, call: Call): Promise<WireResponse> => {
   // The SDK uses TLS in AWS, and our topics, queues and buckets deny any call without it.
+  // https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_condition-keys.html#condition-keys-securetransport
   const headers = { ...call.headers, 'x-forwarded-proto': 'https' };
   const sent = request({ host: '127.0.0.1', port, method: call.method, headers, path: call.path });
   const [answer] = await once(sent.end(call.body), 'response');

@@ -8,6 +8,7 @@ import json
 import re
 import threading
 import time
+from pathlib import Path
 
 from ministack import app
 from ministack.core import iam_actions, iam_evaluator, lambda_runtime, router
@@ -137,6 +138,44 @@ def resolve_slice(original, path, data):
     return original(match[1], data)[int(match[2]) : int(match[3])] if match else original(path, data)
 
 
+def find_missing_field(path, data):
+    """Follows the path as far as it consists of fields, and returns the first one that the data lacks."""
+    for kind, name in stepfunctions._parse_jsonpath_tokens(path) or []:
+        if kind != "field":
+            break
+        if not isinstance(data, dict) or name not in data:
+            return name
+        data = data[name]
+
+
+@around(stepfunctions, "_resolve_path")
+def require_fields(original, path, data):
+    """AWS fails an execution that reads a missing field. MiniStack returns null, so a misspelt path would pass.
+
+    https://github.com/floci-io/floci/issues/2521 has the response of Step Functions Local.
+    """
+    if path and (name := find_missing_field(path, data)):
+        raise stepfunctions._ExecutionError("States.Runtime", f"the input has no field {name} for the path {path}")
+    return original(path, data)
+
+
+@around(stepfunctions, "_evaluate_rule")
+def test_presence(original, rule, data, *context):
+    """IsPresent is the only comparison whose variable may be missing."""
+    if "IsPresent" in rule and find_missing_field(rule["Variable"], data):
+        return not rule["IsPresent"]
+    return original(rule, data, *context)
+
+
+@around(stepfunctions, "_error_matches")
+def never_catch_runtime_error(original, names, error):
+    """No Retry or Catch handles States.Runtime.
+
+    https://docs.aws.amazon.com/step-functions/latest/dg/concepts-error-handling.html
+    """
+    return error != "States.Runtime" and original(names, error)
+
+
 scheduled = threading.local()
 
 
@@ -168,6 +207,16 @@ def keep_error_name(original, *arguments):
     result = original(*arguments)
     if result.get("error") and (named := re.match(r"<([\w.]+)> (.*)", result["body"]["errorMessage"], re.S)):
         result["body"] = {"errorType": named[1], "errorMessage": named[2]}
+    return result
+
+
+@around(lambda_svc, "_execute_function_warm")
+def log_errors(original, *arguments):
+    """This changes no response. running/evidence.ts prints the file if a step fails."""
+    result = original(*arguments)
+    if result.get("error"):
+        with (Path.home() / "function-errors.log").open("a") as log:
+            print("function error:", json.dumps(result["body"])[:400], file=log)
     return result
 
 
