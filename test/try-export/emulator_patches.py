@@ -160,7 +160,7 @@ def require_fields(original, path, data):
 
 
 @around(stepfunctions, "_evaluate_rule")
-def test_presence(original, rule, data, *context):
+def allow_missing_variable(original, rule, data, *context):
     """IsPresent is the only comparison whose variable may be missing."""
     if "IsPresent" in rule and find_missing_field(rule["Variable"], data):
         return not rule["IsPresent"]
