@@ -28,6 +28,16 @@ test('requests at almost the same time share a call, up to the limit of each cal
   expect(sent).toEqual(['here: a b', 'here: c', 'there: a']);
 });
 
+test('requests share a call even if slow code between them has kept its timer from firing', async () => {
+  const { read, sent, asleep, pass } = batches();
+  const first = read('here', 'a');
+  pass(300);
+  const answers = Promise.all([first, read('here', 'b')]);
+  for (const wake of asleep) wake();
+  expect(await answers).toEqual(['A', 'B']);
+  expect(sent).toEqual(['here: a b']);
+});
+
 test('a batch left over from an earlier invocation does not delay other requests', async () => {
   const { read, sent, asleep, pass } = batches();
   read('here', 'left behind');
