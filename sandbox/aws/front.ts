@@ -175,7 +175,7 @@ export const createGateway = (options: GatewayOptions): Gateway => {
       const { response } = respond(endpoint, parsedRequest, { outcome, requestId: context.requestId });
       return outcome.kind === 'answer' ? truncateResponse(response) : response;
     };
-    return { toResponse: buildResponse };
+    return { error: outcome.kind === 'refusal' ? outcome.error : undefined, toResponse: buildResponse };
   };
 
   const isReachable: Gateway['reachable'] = ({ service, region: requestedRegion }, from) => {

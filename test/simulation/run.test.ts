@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { blackout } from '../scenarios/blackout.ts';
 import { simulateRun } from '../simulation.ts';
+import { openGdf } from '../stage/actors/gdf.ts';
 import type { Stage } from '../stage/stage.ts';
 import { promotionsOf } from '../stage/verdict.ts';
 import { tallyOf } from './campaign/tally.ts';
@@ -33,8 +34,27 @@ test('backed-up caches make the same calls at the same times, with or without th
       ({ at, name, region, detail }) => `${at} ${name} ${region} ${detail?.outcome}`,
     );
   const calls = await listCalls(true);
-  expect(calls).toContainEqual(expect.stringContaining('s3:ListObjectsV2'));
+  for (const call of [/s3:ListObjectsV2/, /NotFoundFault/]) expect(calls).toContainEqual(expect.stringMatching(call));
   expect(await listCalls(false)).toEqual(calls);
+});
+
+test('gdf prints the same with or without the wire protocols', async () => {
+  const print = async (bypassesSdk: boolean) => {
+    const texts: string[] = [];
+    const play = async (stage: Stage) => {
+      await stage.advance(600_000);
+      const gdf = openGdf(stage);
+      for (const line of ['gdf backups', 'gdf status', 'gdf restore catalog --dry-run'])
+        texts.push((await gdf.run(line)).text);
+      await gdf.close();
+    };
+    const scenario = { name: 'reading', about: 'Reads.', shape: 'caches', play } as const;
+    const { failure, history } = await simulateRun({ seed: 8, scenario, bypassesSdk: () => bypassesSdk });
+    expect([failure, history.some(({ name }) => name === 's3:GetObject')]).toEqual([undefined, true]);
+    // An execution's name has a random part.
+    return texts.join('\n').replace(/^Execution: .*/m, '');
+  };
+  expect(await print(true)).toEqual(await print(false));
 });
 
 test('the checkers know the true state: a promotion of a healthy primary is false, and lost writes are counted', async () => {

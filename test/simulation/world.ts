@@ -70,6 +70,7 @@ export interface SimulatedWorld {
   readonly services: Services;
   /** AWS as callers reach it, over the network. */
   readonly front: Gateway;
+  readonly bypassesSdk: WorldOptions['bypassesSdk'];
   readonly dynamodb: Dynamodb;
   readonly lambda: LambdaRuntime;
   readonly redis: ModelRedis;
@@ -203,6 +204,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
     paths,
     services,
     front,
+    bypassesSdk: options.bypassesSdk,
     dynamodb: services.dynamodb,
     lambda,
     redis,

@@ -4,7 +4,7 @@ import type { History } from '../../history.ts';
 import type { Authorize } from '../../iam.ts';
 import type { Network } from '../../network.ts';
 import type { WireRequest, WireResponse } from '../protocols/wire.ts';
-import type { Place, Principal, Service } from '../service.ts';
+import type { AwsError, Place, Principal, Service } from '../service.ts';
 
 export interface GatewayOptions {
   readonly services: readonly Service[];
@@ -48,7 +48,11 @@ export interface DirectCall {
 /** The service's output or, for any other outcome, a function that builds the response to the serialised request. */
 export type DirectCallResult =
   | { readonly output: unknown }
-  | { readonly toResponse: (request: WireRequest) => Promise<WireResponse> };
+  | {
+      /** Undefined if the response breaks off. */
+      readonly error: AwsError | undefined;
+      readonly toResponse: (request: WireRequest) => Promise<WireResponse>;
+    };
 
 /** The simulated AWS gateway, which serves every service and Region on a single port. */
 export interface Gateway {

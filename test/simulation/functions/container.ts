@@ -3,12 +3,12 @@ import type { Config } from '../../../functions/contract/config.ts';
 import { readSettings } from '../../../functions/middleware/settings.ts';
 import type { LambdaContext, LambdaHandler } from '../../../functions/middleware/step.ts';
 import type { Deadlines } from '../../../functions/middleware/transport.ts';
-import { type DirectCall, getServingRegion } from '../../../sandbox/aws/front.ts';
+import { type DirectCall, type DirectCallResult, getServingRegion } from '../../../sandbox/aws/front.ts';
 import type { FunctionSpec, RoleCredentials } from '../../../sandbox/lambda.ts';
-import { wireRequest } from '../../support/direct-transport.ts';
+import { finishCall } from './bypass.ts';
 import type { Code } from './handlers.ts';
 import { logLines, meterLines } from './lines.ts';
-import { answerOf, asked, directServiceOf, isJournalWrite, traceOf } from './requests.ts';
+import { asked, directServiceOf, isFirstAttempt, isJournalWrite, traceOf } from './requests.ts';
 import { type Passed, type Sent, withInterceptor } from './sending.ts';
 import type { Surroundings } from './surroundings.ts';
 import { networkWhile } from './surroundings.ts';
@@ -42,6 +42,7 @@ export class Container {
   readonly #frozen: (() => void)[] = [];
   readonly #credentials: RoleCredentials;
   #around: Surroundings | undefined;
+  #calls = 0;
 
   constructor({ code, spec, config, credentials }: ContainerOptions) {
     this.#credentials = credentials;
@@ -138,7 +139,7 @@ export class Container {
 
   /** One attempt of the SDK, as bytes. */
   async #handle(request: HttpRequest, { deadlines, passed }: { deadlines: Deadlines; passed: Passed }) {
-    const first = /attempt=1\b/.test(request.headers['amz-sdk-request'] ?? 'attempt=1');
+    const first = isFirstAttempt(request);
     if (!first) this.worn = true;
     if (first && passed.told) return { response: await passed.told(request) };
     request.headers['x-amzn-trace-id'] = traceOf(this.invocation);
@@ -157,35 +158,25 @@ export class Container {
     const operation = command.constructor.name.replace(/Command$/, '');
     const invocation = this.invocation?.awsRequestId;
     const service = directServiceOf(client.config.serviceId, operation);
+    // Equal calls keep this order, although a cold SDK client may let the second one overtake the first.
+    const position = String(++this.#calls).padStart(12, '0');
     const region = getServingRegion(service ?? '', await asked(client.config.region));
     const key = () =>
-      `${invocation} ${client.config.serviceId} ${region} ${operation} ${JSON.stringify(command.input)}`;
+      `${invocation} ${client.config.serviceId} ${region} ${operation} ${JSON.stringify(command.input)} ${position}`;
     if (operation === 'DescribeTaskDefinition') this.worn = true;
     if (!bypassesSdk() || !service) return await send({ turn: key });
 
     await turn(key);
     const { accessKeyId } = this.#credentials;
-    const told = await this.#told(
-      { service, operation, region, input: command.input, accessKeyId, invocation },
-      deadlines,
-    );
-    return 'output' in told ? told.output : await send({ turn: key, told: told.say });
+    const call = { service, operation, region, input: command.input, accessKeyId, invocation };
+    return await finishCall({ command, send: (passed) => send({ ...passed, turn: key }) }, this.#ask(call, deadlines));
   }
 
-  async #told(
-    call: DirectCall,
-    deadlines: Deadlines,
-  ): Promise<{ output: unknown } | { say: NonNullable<Passed['told']> }> {
+  async #ask(call: DirectCall, deadlines: Deadlines): Promise<DirectCallResult> {
     const { ask, answered } = this.#surroundings;
-    try {
-      const told = await ask(call, deadlines);
-      await answered(call.service === 'dynamodb' && /^(Put|Update|Delete)Item$/.test(call.operation));
-      return 'output' in told
-        ? told
-        : { say: async (request) => answerOf(await told.toResponse(wireRequest(request))) };
-    } catch (error) {
-      return { say: () => Promise.reject(error) };
-    }
+    const result = await ask(call, deadlines);
+    await answered(call.service === 'dynamodb' && /^(Put|Update|Delete)Item$/.test(call.operation));
+    return result;
   }
 }
 

@@ -5,12 +5,13 @@ import type { Gateway } from '../../../sandbox/aws/front.ts';
 import type { Clock } from '../../../sandbox/clock.ts';
 import type { PlannedCall } from '../../../sandbox/faults.ts';
 import type { FunctionSpec, RoleCredentials } from '../../../sandbox/lambda.ts';
-import { directTransport, withinDeadlines } from '../../support/direct-transport.ts';
+import { directTransport } from '../../support/direct-transport.ts';
+import { askFrom } from './bypass.ts';
 import { Container } from './container.ts';
 import type { Code } from './handlers.ts';
 import { InProcessEnvironment } from './in-process-environment.ts';
 import type { Sender } from './messages.ts';
-import type { Ask, Surroundings } from './surroundings.ts';
+import type { Surroundings } from './surroundings.ts';
 
 export interface FleetPorts {
   /** The configuration of the deployment that has a function. */
@@ -123,11 +124,7 @@ export class Fleet {
       transports.set(deadlines, made);
       return made;
     };
-    const ask: Ask = (call, { connectionTimeout, requestTimeout }) => {
-      const connecting = front().reachable(call, region) ? undefined : connectionTimeout;
-      const work = (signal: AbortSignal) => front().callDirectly(call, region, { signal });
-      return withinDeadlines(work, { clock, connecting, whole: requestTimeout });
-    };
+    const ask = askFrom(region, { front, clock });
     const own: Clock = { now: () => clock.now() + skewOf(region), after: clock.after };
     const around = { clock: own, transport, turn: quiet, ask, onPage };
     this.#surroundings.set(region, around);

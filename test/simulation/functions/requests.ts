@@ -19,9 +19,9 @@ const services: Readonly<Record<string, string>> = {
   SSM: 'ssm',
 };
 
-/** The signing name of the service, if the call can do without the SDK. Only the SDK can stream an S3 object. */
+/** The signing name of the service, if the call can do without the SDK. Only the SDK can upload an S3 object. */
 export const directServiceOf = (serviceId: unknown, operation: string): string | undefined =>
-  serviceId === 'S3' && operation !== 'ListObjectsV2' ? undefined : services[String(serviceId)];
+  serviceId === 'S3' && !/^(ListObjectsV2|GetObject)$/.test(operation) ? undefined : services[String(serviceId)];
 
 /** A client's Region, which may be given as a function. */
 export const asked = async (region: unknown): Promise<string> =>
@@ -30,6 +30,9 @@ export const asked = async (region: unknown): Promise<string> =>
 /** An answer as the SDK's request handlers give it. */
 export const answerOf = ({ status, headers, body }: WireResponse): HttpResponse =>
   new HttpResponse({ statusCode: status, headers: { ...headers }, body });
+
+export const isFirstAttempt = ({ headers }: HttpRequest): boolean =>
+  /attempt=1\b/.test(headers['amz-sdk-request'] ?? 'attempt=1');
 
 /** Whether the request changes the journal. */
 export const isJournalWrite = ({ headers }: HttpRequest): boolean =>

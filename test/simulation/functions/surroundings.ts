@@ -2,8 +2,8 @@ import type { HttpHandler } from '@smithy/core/protocols';
 import type { Page } from '../../../functions/contract/page.ts';
 import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import type { Deadlines } from '../../../functions/middleware/transport.ts';
-import type { DirectCall, DirectCallResult } from '../../../sandbox/aws/front.ts';
 import type { Clock } from '../../../sandbox/clock.ts';
+import type { Ask } from './bypass.ts';
 
 /** The services that a run provides to a container. */
 export interface Surroundings {
@@ -21,9 +21,6 @@ export interface Surroundings {
   /** Called when an answer arrives, before the function gets it. The function may crash at this point. */
   readonly answered: (journalWrite: boolean) => Promise<void>;
 }
-
-/** Makes an AWS call without the SDK, with the client's deadlines. Rejects as the transport would. */
-export type Ask = (call: DirectCall, deadlines: Deadlines) => Promise<DirectCallResult>;
 
 /**
  * A network whose operations all run through `heard`. `network` is called for each operation, because a container
