@@ -1,3 +1,4 @@
+import { ReadableStream } from 'node:stream/web';
 import type { Deadlines } from '../../../functions/middleware/transport.ts';
 import type { DirectCall, DirectCallResult, Gateway } from '../../../sandbox/aws/front.ts';
 import { toText } from '../../../sandbox/aws/protocols/wire.ts';
