@@ -256,6 +256,14 @@ test('while ElastiCache creates a cluster, gdf restore shows the elapsed time an
 });
 
 test.each([
+  ['OpenRestore', { cache: 'catalog', error: { Error: 'AccessDenied' } }],
+  ['OpenRestore', { Error: 'InvalidRequest', Cause: '{}' }],
+  ['PublishCache', { restore: aRestoration(), error: { Error: 'AccessDenied' } }],
+])('gdf restore reports no result for a failed %s', (state, payload) => {
+  expect(restoreWorkflow.describeStep({ kind: 'left', state, at: now, payload }, '')).toBeUndefined();
+});
+
+test.each([
   [undefined, undefined],
   ['arn:aws:lambda:us-west-2:111122223333:function:fill', 'your function has warmed up the cache'],
 ])('with warmUp set to %s, gdf restore prints: %s', (warmUp, line) => {

@@ -95,3 +95,8 @@ test('a switchover that has published its endpoint shows what it is still waitin
     'new roles',
   );
 });
+
+test.each(['OpenGameDay', 'TryAlarmPath'])('gdf game-day reports no result for a failed %s', (state) => {
+  const payload = { datastore: 'sessions', error: { Error: 'AccessDenied' } };
+  expect(gameDayWorkflow.describeStep({ kind: 'left', state, at: new Date(), payload }, '')).toBeUndefined();
+});

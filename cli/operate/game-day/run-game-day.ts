@@ -59,9 +59,10 @@ const describeStepDetail = ({ kind, state, payload }: Step, flags: string): stri
   const { day, alarm, movedAway, soak, movedHome, rollouts } = parseLenient(GameDayState.partial(), payload) ?? {};
   switch (state) {
     case 'OpenGameDay':
-      return day?.held ?? 'all checks passed';
+      return day && (day.held ?? 'all checks passed');
     case 'TryAlarmPath':
-      if (!alarm?.isOver) return 'the alarms are set to ALARM for the test';
+      if (!alarm) return undefined;
+      if (!alarm.isOver) return 'the alarms are set to ALARM for the test';
       return alarm.passedMs === undefined
         ? 'no alarm arrived'
         : `the alarm arrived after ${formatDuration(alarm.passedMs)}`;

@@ -120,19 +120,21 @@ export const checkRestoreOptions = (options: RunOptions): void => {
 
 const describeStepDetail = ({ kind, state, at, payload }: Step): Advice | undefined => {
   if (kind === 'entered') return undefined;
-  const { restore, cluster, warm: warmUpState, published } = parseLenient(RestoreState.partial(), payload) ?? {};
+  const { restore, cluster, warm: warmUpState, published, error } = parseLenient(RestoreState.partial(), payload) ?? {};
+  // A failed state has no result, and the run's page explains the failure.
+  if (!restore || error) return undefined;
   switch (state) {
     case 'OpenRestore':
       // The page of a dry run follows immediately.
-      if (restore?.dryRun) return undefined;
-      return parseStoredAdvice(restore?.obstacles[0] ?? describePlan(restore));
+      if (restore.dryRun) return undefined;
+      return parseStoredAdvice(restore.obstacles[0] ?? describePlan(restore));
     case 'CreateCluster':
       return cluster?.detail;
     case 'CheckCluster':
-      return cluster?.isOver === false && restore ? describeWait({ restore, cluster }, at) : cluster?.detail;
+      return cluster?.isOver === false ? describeWait({ restore, cluster }, at) : cluster?.detail;
     case 'WarmUp':
       return (
-        restore?.warmUp &&
+        restore.warmUp &&
         (warmUpState?.isOver ? 'your function has warmed up the cache' : 'your function is warming up the cache')
       );
     case 'PublishCache':
@@ -142,7 +144,7 @@ const describeStepDetail = ({ kind, state, at, payload }: Step): Advice | undefi
   }
 };
 
-const describePlan = ({ manifest, order: createRequest, test, empty }: Partial<StartedRestore> = {}): string => {
+const describePlan = ({ manifest, order: createRequest, test, empty }: StartedRestore): string => {
   if (empty) return 'no backup will be loaded';
   if (!manifest) return 'no blockers were found';
   return `the backup is ${manifest.backup}${test && createRequest ? `. ${describeTestCost(createRequest, manifest)}` : ''}`;
