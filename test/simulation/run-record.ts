@@ -48,8 +48,8 @@ export interface SimulationOptions {
   readonly lasting?: readonly { readonly site: CallSite; readonly fault: Fault }[];
   /**
    * Which functions, by handler name, make their AWS calls without the SDK: without the serialising, signing and
-   * parsing of the SDK and the front, which saves time. The name `gdf` selects gdf's reads. Handlers, adapters,
-   * commands, authorisation, services, faults, latencies and history stay the same.
+   * parsing of the SDK and the front, which saves time. Handlers, adapters, commands, authorisation, services, faults,
+   * latencies and history stay the same. The name `gdf` selects gdf's reads, which may then get other latencies.
    *
    * A call bypasses the SDK only if it succeeds, or gets a "not found" error that the SDK has parsed before. Any other
    * call goes through the SDK, as bytes or as the transport's error, with the SDK's own retries. A test checks that the

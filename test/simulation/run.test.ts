@@ -38,7 +38,10 @@ test('backed-up caches make the same calls at the same times, with or without th
   expect(await listCalls(false)).toEqual(calls);
 });
 
-test('gdf prints the same with or without the wire protocols', async () => {
+test.each([
+  ['healthy', []],
+  ['truncating objects', [{ site: { service: 's3', operation: 'GetObject' }, fault: { kind: 'truncated' } }]],
+] as const)('gdf prints the same with or without the wire protocols, if S3 is %s', async (_, lasting) => {
   const print = async (bypassesSdk: boolean) => {
     const texts: string[] = [];
     const play = async (stage: Stage) => {
@@ -49,7 +52,7 @@ test('gdf prints the same with or without the wire protocols', async () => {
       await gdf.close();
     };
     const scenario = { name: 'reading', about: 'Reads.', shape: 'caches', play } as const;
-    const { failure, history } = await simulateRun({ seed: 8, scenario, bypassesSdk: () => bypassesSdk });
+    const { failure, history } = await simulateRun({ seed: 8, scenario, lasting, bypassesSdk: () => bypassesSdk });
     expect([failure, history.some(({ name }) => name === 's3:GetObject')]).toEqual([undefined, true]);
     // An execution's name has a random part.
     return texts.join('\n').replace(/^Execution: .*/m, '');

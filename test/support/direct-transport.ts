@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { buildQueryString, type HttpHandler, type HttpRequest, HttpResponse } from '@smithy/core/protocols';
 import type { Gateway } from '../../sandbox/aws/front.ts';
-import { toBytes, type WireRequest } from '../../sandbox/aws/protocols/wire.ts';
+import { toBytes, type WireRequest, type WireResponse } from '../../sandbox/aws/protocols/wire.ts';
 import type { Place } from '../../sandbox/aws/service.ts';
 import type { Clock } from '../../sandbox/clock.ts';
 
@@ -41,13 +41,7 @@ export const directTransport = (front: Gateway, from: Place, options: DirectTran
       const { clock } = options;
       const work = (signal: AbortSignal) => front.handle(wire, from, { signal });
       const response = await withinDeadlines(work, { clock, connecting, whole, abortSignal });
-      return {
-        response: new HttpResponse({
-          statusCode: response.status,
-          headers: { ...response.headers },
-          body: bodyOf(request, response.body),
-        }),
-      };
+      return { response: toHttpResponse(request, response) };
     },
   };
 };
@@ -99,6 +93,10 @@ const deadline = (clock: Clock, ms: number | undefined, passed: (ms: number) => 
 const milliseconds = (value: unknown): number | undefined => (typeof value === 'number' ? value : undefined);
 
 const handlerOptions = (given: unknown): HandlerOptions => ({ ...Object(given) });
+
+/** A response as the SDK's request handlers return it. */
+export const toHttpResponse = (request: HttpRequest, { status, headers, body }: WireResponse): HttpResponse =>
+  new HttpResponse({ statusCode: status, headers: { ...headers }, body: bodyOf(request, body) });
 
 /**
  * The body as Node's handler returns it: empty after a HEAD, and a stream for an S3 object, because the SDK accepts

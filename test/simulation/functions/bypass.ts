@@ -4,8 +4,7 @@ import type { DirectCall, DirectCallResult, Gateway } from '../../../sandbox/aws
 import { toText } from '../../../sandbox/aws/protocols/wire.ts';
 import type { Place } from '../../../sandbox/aws/service.ts';
 import type { Clock } from '../../../sandbox/clock.ts';
-import { wireRequest, withinDeadlines } from '../../support/direct-transport.ts';
-import { answerOf } from './requests.ts';
+import { toHttpResponse, wireRequest, withinDeadlines } from '../../support/direct-transport.ts';
 import type { Sent } from './sending.ts';
 
 /** Makes an AWS call without the SDK, with the client's deadlines. Rejects as the transport would. */
@@ -42,11 +41,15 @@ export const finishCall = async (
   if ('output' in result) return withBody(result.output);
 
   const { error, toResponse } = result;
-  const sendThroughSdk = () => send({ told: async (request) => answerOf(await toResponse(wireRequest(request))) });
-  if (!error?.code.includes('NotFound')) return await sendThroughSdk();
-  const key = `${command.constructor.name} ${error.code} ${error.message}`;
-  if (!notFoundErrors.has(key)) notFoundErrors.set(key, Object.freeze(await sendThroughSdk().catch((sdk) => sdk)));
-  throw notFoundErrors.get(key);
+  const key = `${command.constructor.name} ${error?.code} ${error?.message}`;
+  if (notFoundErrors.has(key)) throw notFoundErrors.get(key);
+  try {
+    return await send({ told: async (request) => toHttpResponse(request, await toResponse(wireRequest(request))) });
+  } catch (sdkError) {
+    if (error?.code.includes('NotFound') && Object(sdkError).name === error.code)
+      notFoundErrors.set(key, Object.freeze(sdkError));
+    throw sdkError;
+  }
 };
 
 /** Gives an S3 object's bytes the methods of the SDK's stream. */

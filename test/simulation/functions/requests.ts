@@ -1,6 +1,5 @@
-import { type HttpRequest, HttpResponse } from '@smithy/core/protocols';
+import type { HttpRequest } from '@smithy/core/protocols';
 import type { LambdaContext } from '../../../functions/middleware/step.ts';
-import type { WireResponse } from '../../../sandbox/aws/protocols/wire.ts';
 
 /** The signing name of each service, by the name that the SDK uses. */
 const services: Readonly<Record<string, string>> = {
@@ -26,10 +25,6 @@ export const directServiceOf = (serviceId: unknown, operation: string): string |
 /** A client's Region, which may be given as a function. */
 export const asked = async (region: unknown): Promise<string> =>
   String(typeof region === 'function' ? await region() : region);
-
-/** An answer as the SDK's request handlers give it. */
-export const answerOf = ({ status, headers, body }: WireResponse): HttpResponse =>
-  new HttpResponse({ statusCode: status, headers: { ...headers }, body });
 
 export const isFirstAttempt = ({ headers }: HttpRequest): boolean =>
   /attempt=1\b/.test(headers['amz-sdk-request'] ?? 'attempt=1');
