@@ -1,20 +1,28 @@
 import { type EndpointResolvedConfig, resolveEndpointConfig } from '@smithy/core/endpoints';
 import { UsageError } from '../output/usage-error.ts';
 
-/** The SDK service IDs of the services that gdf calls. */
-const services = [
+/** The SDK service IDs of the services that gdf calls. A test compares them with the SDK clients that gdf loads. */
+export const services = [
+  'CloudFormation',
   'CloudWatch',
   'DynamoDB',
+  'EC2',
   'ECS',
   'ElastiCache',
+  'IAM',
+  'KMS',
   'Lambda',
   'Route 53',
+  'S3',
+  'Secrets Manager',
   'SFN',
+  'Signin',
+  'SNS',
   'SSM',
   'SSO',
   'SSO OIDC',
   'STS',
-];
+] as const;
 
 /**
  * Returns one line for each endpoint that the environment or the profile overrides. Throws `UsageError` if an override
@@ -56,7 +64,7 @@ const listEndpointVariables = (): readonly string[] =>
  * Resolves the endpoint through the SDK, so that the printed value matches what its clients use. The resolver needs
  * only the service ID.
  */
-export const resolveServiceEndpoint = async (serviceId: string): Promise<string | undefined> => {
+export const resolveServiceEndpoint = async (serviceId: (typeof services)[number]): Promise<string | undefined> => {
   const endpointConfig: EndpointResolvedConfig = resolveEndpointConfig({ serviceId } as never);
   return endpointConfig.serviceConfiguredEndpoint?.();
 };
