@@ -7,7 +7,7 @@ export const approve = command('approve', {
   description:
     'Shows whether clients can write, followed by the approval request with its age and evidence. After you type the datastore name to confirm, gdf sends your decision and follows the run. It does not follow the run if you use --yes or --json, or if the output is piped. An approval is valid once, and only for the request shown. If you started the run, someone else must approve it.\n\nWith --all, gdf lists all pending requests and responds to them after you type `all`. It skips separations, datastores with requests from several Regions, and runs that you started. It also skips a datastore whose primary accepts writes, unless the run overrides DataStillArriving.',
   failsIf: 'there is no approval request, or if a request remains pending. The outcome of the run does not affect it',
-  task: 'operations.md#approve-a-request',
+  task: 'runbook.md#a-request-for-approval',
   examples: [
     'gdf approve sessions',
     "gdf approve sessions --decline --reason 'us-east-1 is recovering'",

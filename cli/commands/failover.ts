@@ -4,7 +4,7 @@ export const failover = command('failover', {
   summary: 'promote another Region when the primary is down',
   description:
     'Shows a dry run first. After you type the datastore name to confirm, gdf starts the run and shows its progress. Recent writes may be lost. If a guard blocks the run, nothing changes and gdf prints the command that overrides the guard.\n\nTo move a healthy primary, use gdf switchover.',
-  task: 'operations.md#fail-over-manually',
+  task: 'runbook.md#fail-over',
   examples: [
     'gdf failover sessions --dry-run',
     'gdf failover sessions',

@@ -7,7 +7,7 @@ import { SharedIncident } from './shared-incidents.ts';
  * The requests that a Region sends to `Reconcile` in another Region, and the responses. Calls to the other functions
  * are defined in `touch.ts`, `fence.ts` and `witness.ts`.
  *
- * Either side may run any release that CHANGELOG.md lists under "Releases side by side". Both sides ignore unknown
+ * Either side may run any release that docs/upgrade.md lists under "Releases side by side". Both sides ignore unknown
  * members, so a member may be added if its absence correctly describes the older releases. Never rename a member or add
  * a value to `about`.
  */

@@ -176,9 +176,15 @@ test('the first screen explains how to check whether clients can write, approve,
   for (const way of ['gdf status', 'gdf approve', 'gdf failover', '(#break-glass)']) expect(screen).toContain(way);
 });
 
+test('the part to read before going on call comes first, and has about 2,500 words at most', () => {
+  const [onCall = ''] = runbook.text.split(/^# Reference$/m);
+  expect(onCall.match(/(?<=^## ).+/gm)).toEqual(['What wakes you', 'What you decide', 'After it is over']);
+  expect(onCall.split(/\s+/).length).toBeLessThan(2600);
+});
+
 test('the index links to every hold, difference, finding, failure and alarm', () => {
   const [, index = ''] = /^## Index$(.*?)^## /ms.exec(runbook.prose) ?? [];
-  const [, named = ''] = /^## Holds$(.*)^## After it is over$/ms.exec(runbook.prose) ?? [];
+  const [, named = ''] = /^## Holds$(.*)^## Other tasks$/ms.exec(runbook.prose) ?? [];
   const links = linksOf({ ...runbook, prose: index });
   const anchors = anchorsOf({ ...runbook, prose: named.replace(/^## .*/gm, '') });
   expect([...anchors].filter((anchor) => !links.includes(`#${anchor}`))).toEqual([]);

@@ -21,7 +21,7 @@ const [init, validate, status, explain] = [
 ];
 const [example = '', up = '', proxy = '', ...rest] = commandsUnder('docs/rehearse.md', 'A failover through the proxy');
 const [haproxy = '', _application, blackout = '', approve = '', heal = '', failBack = ''] = rest;
-const [bootstrap = '', _diff, deploy = ''] = commandsUnder('docs/deploy.md', 'Deploy the stacks').slice(-3);
+const [bootstrap = '', _diff, deploy = ''] = commandsUnder('docs/stacks.md', 'Add every stack in one call');
 const [initTrial = '', deployTrial = ''] = commandsUnder('docs/trial.md', 'Create a test datastore').slice(-2);
 
 /** The commands in the README and in the pages that it links to. */
@@ -52,7 +52,7 @@ export const lostRegionPath = { example: inTutorial('cp '), up: inTutorial('exam
 /** The URL that the application gets. */
 export const [url = ''] = /redis:\/\/[^`]+/.exec(section('docs/rehearse.md', 'A failover through the proxy')) ?? [];
 
-const [stacks] = codeUnder(pageOf('docs/deploy.md'), 'With the CDK');
+const [stacks] = codeUnder(pageOf('docs/stacks.md'), 'Add every stack in one call');
 const [_alarm, ...settings] = codeUnder(pageOf('docs/deploy.md'), 'Turn on automatic failover');
 
 /** The code for the CDK app, and the settings for automatic failover. */

@@ -58,7 +58,7 @@ const assertDeployable = ({ name, region, deployed, retainedBuckets }: StackStat
   const flagBucket = deploymentNames(config).flagBucket(region);
   if (retainedBuckets.includes(flagBucket))
     throw new UsageError(
-      `${name} cannot be created while ${flagBucket} exists: first delete the DNS records, health checks and bucket of dns.takeover (docs/change.md#retained-resources)`,
+      `${name} cannot be created while ${flagBucket} exists: first delete the DNS records, health checks and bucket of dns.takeover (docs/remove.md#what-you-delete-yourself)`,
     );
 };
 

@@ -35,7 +35,7 @@ export const destroy = async (options: ChangeOptions): Promise<number> => {
   }
   const script = !dryRun && writeRemovalScript(removal, { hasStacks }) ? file : undefined;
   if (otherTool !== undefined)
-    throw new UsageError(`${otherTool}: ${describeOtherRemoval(script)} (docs/change.md#remove-everything)`);
+    throw new UsageError(`${otherTool}: ${describeOtherRemoval(script)} (docs/remove.md#with-terraform-or-the-cdk)`);
   if (!hasStacks) print('There are no stacks to delete.');
   else if (dryRun) print('Nothing changed.');
   else {

@@ -21,7 +21,7 @@ export interface Leftover {
 /** https://aws.amazon.com/s3/pricing/ */
 const s3Cost = 'about US$ 0.02 per GB each month';
 
-const manual = ['see docs/change.md#retained-resources'];
+const manual = ['see docs/remove.md#what-you-delete-yourself'];
 
 /** Lists what remains after the stacks are deleted, apart from clusters. Throws `UsageError`. */
 export const readLeftovers = async (

@@ -34,7 +34,7 @@ export interface Removal {
 }
 
 const staleConfiguration =
-  'Your configuration refers to deleted resources, so do not deploy it. To start again, see docs/change.md#deploy-again';
+  'Your configuration refers to deleted resources, so do not deploy it. To start again, see docs/remove.md#deploy-again';
 
 /** Generates the script. `steps` is the text of `removal-steps.sh`. Pure. */
 export const generateRemovalScript = (removal: Removal, steps: string): string => {
