@@ -22,8 +22,10 @@ export const buildRegionInfo = (
   { state, probe, gameDayPause, incidents, now }: StoredState,
 ): RegionInfoResponse => {
   const blockers = listFailoverBlockers(state);
+  // The checks are skipped while the local cache is down, which has its own page.
+  const isExplained = blockers.some(({ reason }) => reason === 'StandbyDown');
   // `Probe` may have stopped too, in which case this Region cannot page. The primary Region pages instead.
-  if (state?.checkedAheadAt && isCheckOverdue(state.checkedAheadAt, now)) {
+  if (!isExplained && state?.checkedAheadAt && isCheckOverdue(state.checkedAheadAt, now)) {
     const detail = `Reconcile in ${region} has not run its checks since ${formatDateTime(state.checkedAheadAt)}`;
     blockers.push({ reason: 'StandbySilent', detail });
   }

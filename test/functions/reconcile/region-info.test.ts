@@ -31,6 +31,12 @@ test('the response reaches the other Region with the member names that existing 
   });
 });
 
+test('checks that are skipped because the standby cache is down are not reported as a second problem', () => {
+  const obstacles = [{ reason: 'StandbyDown', detail: 'WRONGPASS' }];
+  const state = { datastore: 'sessions', attempts: 0, checkedAheadAt: instant(ago(3 * 3600)), obstacles };
+  expect(received({ config, region: west }, { state, now }).obstacles).toEqual(obstacles);
+});
+
 const written = (seconds: number) => ({ shard: `${seconds}`, heartbeatMovedAt: ago(seconds) });
 
 test.each<[number | undefined, string, Parameters<typeof probeMemory>[0]]>([
