@@ -300,7 +300,9 @@ test('a positive gdf ready verdict shows the time of the oldest check', () => {
   expect(summariseReadiness(all)).toEqual([
     {
       state: 'ready',
-      text: expect.stringMatching(`^Ready for a failover, as of .*${times[1]?.slice(11, 19)} UTC\\.$`),
+      text: expect.stringMatching(
+        `^Ready for a failover \\(last full check at .*${times[1]?.slice(11, 19)} UTC\\)\\.$`,
+      ),
     },
   ]);
 });

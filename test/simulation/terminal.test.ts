@@ -52,7 +52,7 @@ test('when everything is healthy, each command fits 80 columns and ends with its
     await type('gdf ready --caches', /^Not ready for a restore: catalog in us-west-2\.$/);
     await type(
       'gdf ready sessions',
-      /^Ready for a failover, as of \d.* UTC\. None of the findings above would block it\.$/,
+      /^Ready for a failover \(last full check at \d.* UTC\)\. None of the findings above would block it\.$/,
     );
     await type('gdf plan', /^Dry run: a real run would stop \(DataStillArriving, .*\)\. Nothing changed\.$/);
     await type('gdf plan --switchover', /^Dry run: a real run would make us-west-2 the primary\./);

@@ -22,12 +22,11 @@ import { getRemainingKeysBound } from '../../../functions/backups/contents.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { getStateSinceBackup } from '../../../functions/backups/restore/last-known-state.ts';
 import { listChangeWarnings } from '../../../functions/backups/restore/warnings.ts';
-import { advice, getAdviceParts, machineName, print } from '../../../functions/contract/advice.ts';
+import { advice, getAdviceParts, print } from '../../../functions/contract/advice.ts';
 import { getSpareId, isTestedInRegion } from '../../../functions/contract/backup-clusters.ts';
 import { parseIntervalMs } from '../../../functions/contract/backups.ts';
 import { entersIsolatedNetwork, listPrivateZoneWarnings } from '../../../functions/contract/isolation.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
-import { names } from '../../../functions/contract/names.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import type { LastTests, RestoreFinding } from '../../../functions/contract/restore-checks.ts';
 import { formatIsolationWarning } from '../../../functions/paging/lead/reachability.ts';
@@ -314,7 +313,7 @@ const listBackupFindings = ({ region, backup }: CacheRegion, cacheState: CacheSt
   }
   if (now.getTime() - Date.parse(backup.value.dataFrom) <= 2 * parseIntervalMs(cache.every)) return [];
   const detail = `The last good backup is older than twice the backup interval of ${cache.every}`;
-  const action = advice`Check the last execution of "${machineName(names.backup)}", or run: ${gdfCommand('backups', name)}`;
+  const action = advice`Later backups are missing or suspect. To see what to do, run: ${gdfCommand('status', name)}`;
   return [{ reason: 'backup-age', subject: 'backup', detail, todo: print(deployment, action) }];
 };
 
@@ -422,7 +421,7 @@ export const buildCacheReadinessRow = (
         ]
       : [],
     facts: [
-      ...(dataFrom === undefined ? [] : [`The latest backup is ${formatAge(dataFrom)} old.`]),
+      ...(dataFrom === undefined ? [] : [`The last good backup is ${formatAge(dataFrom)} old.`]),
       ...(lastPass ? [`A restore test ${describePassedTest(lastPass, now)}.`] : []),
     ],
     findings: withPasswordCopyHints(session.config, {

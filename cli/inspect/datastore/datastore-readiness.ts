@@ -80,7 +80,7 @@ export const summariseReadiness = (results: readonly Readiness[]): readonly Conc
   return [
     {
       state: readCaveat ? 'unconfirmed' : 'ready',
-      text: `Ready for a failover, as of ${checkTime}${readCaveat}.${findingsNote}`,
+      text: `Ready for a failover${readCaveat} (last full check at ${checkTime}).${findingsNote}`,
     },
   ];
 };
@@ -193,7 +193,7 @@ export const buildReadinessRow = (
   const heading: Conclusion = isCheckOverdue(checkedAt, Date.now())
     ? {
         state: 'unconfirmed',
-        text: `not checked since ${formatCompactTime(checkedAt, Date.now())}. Reconcile skips these checks during an outage. If there is no outage, check its log`,
+        text: `not checked since ${formatCompactTime(checkedAt, Date.now())}. Reconcile skips these checks while a cache is down or rejects the health checks. Otherwise, check its log`,
       }
     : buildCheckedHeading(checkedAt, allFindings.length === 0 && !unreadAlarms);
   return { where: location, ...heading, notes, findings: allFindings };

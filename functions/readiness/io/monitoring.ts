@@ -68,7 +68,7 @@ export const checkReach: ReadinessCheck = async (_, input) => {
     : '';
   return toFindings(
     'PrimaryOutOfReach',
-    `${primary} does not accept writes from the network in ${remoteWrite.delegatedTo ?? localRegion}: ${withTimeoutCause(describeCommandFailure(remoteWrite), findTimeout(remoteWrite))}${hint}`,
+    `the test write to ${primary} from the network in ${remoteWrite.delegatedTo ?? localRegion} did not succeed: ${withTimeoutCause(describeCommandFailure(remoteWrite), findTimeout(remoteWrite))}${hint}`,
   );
 };
 

@@ -164,7 +164,7 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   ],
   [
     'PrimaryOutOfReach',
-    'us-east-1 does not accept writes from the network in us-west-2: NOPERM',
+    'the test write to us-east-1 from the network in us-west-2 did not succeed: NOPERM',
     ({ ports: { functions } }) => {
       const { touchCache } = functions;
       const remote = { reach: 'alive', wrote: false, refusal: 'NOPERM' } as const;
