@@ -3,7 +3,7 @@ import { command, createDryRunOption, createYesOption } from '../config/options.
 export const destroy = command('destroy', {
   summary: 'delete the stacks, but no cache or backup',
   description:
-    'Lists the stacks, the clients that must move first, and the resources that will remain. After you confirm, it deletes the stacks with their logs and run history. It writes a script into the current folder that deletes the rest, such as the parameters and the bootstrap stacks. The script never deletes a cache, and deletes the backups only with --delete-backups. If Terraform or the CDK deployed the stacks, gdf only writes the script. It does not start while a run is in progress. After a failure or Ctrl-C, run the same command again to continue.',
+    'Lists the stacks, the clients that must move first, and the resources that will remain. After you confirm, it deletes the stacks with their logs and run history. It writes a script into the current folder that deletes the rest, such as the parameters and the bootstrap stacks. The script never deletes a cache, and deletes the backups only with --delete-backups. If Terraform or the CDK deployed the stacks, gdf only writes the script, and exits with 2. It does not start while a run is in progress. After a failure or Ctrl-C, run the same command again to continue.',
   failsIf: 'a stack could not be deleted',
   task: 'remove.md',
   examples: ['gdf destroy --dry-run', 'gdf destroy', 'gdf destroy --region eu-west-1'],

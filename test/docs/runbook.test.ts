@@ -178,7 +178,12 @@ test('the first screen explains how to check whether clients can write, approve,
 
 test('the part to read before going on call comes first, and has about 2,500 words at most', () => {
   const [onCall = ''] = runbook.text.split(/^# Reference$/m);
-  expect(onCall.match(/(?<=^## ).+/gm)).toEqual(['What wakes you', 'What you decide', 'After it is over']);
+  expect(onCall.match(/(?<=^## ).+/gm)).toEqual([
+    'Before your shift',
+    'What wakes you',
+    'What you decide',
+    'After it is over',
+  ]);
   expect(onCall.split(/\s+/).length).toBeLessThan(2600);
 });
 
