@@ -262,7 +262,10 @@ test.each([
   const cache = { ...catalog, dns, ecsServices: undefined, network: { [away]: { reachesOthers } } } as never;
   const candidate = aCandidate({ usage: justUsed, state: { cache } });
   const advice = listClientAdvice({ candidate, decision: decideCleanup(candidate) });
-  expect(advice.map((each) => printed(each))).toEqual([expect.stringContaining(text)]);
+  expect(advice.map((each) => printed(each))).toEqual([
+    expect.stringMatching(/which cluster to keep.*gdf status$/),
+    expect.stringContaining(text),
+  ]);
 });
 
 test('a denial lists the permissions for that kind of cluster, and not our own policies, which lack them', () => {

@@ -43,7 +43,7 @@ const hazards: readonly (readonly [inDetails: RegExp, inBatch?: string])[] = [
   [/The cluster starts empty/],
   [/has \d+ of the backup's \d+ keys/],
   [/holds 0 keys/],
-  [/is missing all writes since .*/],
+  [/is missing the writes to other clusters since .*/],
   [/The request accepts this risk: .*/],
   [/Cause: .*/],
   [/ClusterRefused.*/],

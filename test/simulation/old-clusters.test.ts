@@ -23,7 +23,9 @@ test.each<Shape>(['spares', 'sharded-spares', 'serverless', 'lone-node'])(
       const incidents = await collectIncidents(stage, async () => {
         expect(await moveToSpare(stage, gdf)).toMatchObject(saying(0, /Set the host to \S*catalog-use1-b/));
         await wait(stage, 5);
-        expect(await gdf('gdf status')).toMatchObject(saying(0, /still writing.*set it to \S*catalog-use1-b/s));
+        expect(await gdf('gdf status')).toMatchObject(
+          saying(0, /still writing.*--existing.*set it to \S*catalog-use1-b/s),
+        );
         expect((await gdf('gdf cleanup --dry-run')).text).toMatch(/Set the host to \S*catalog-use1-b.*name it/s);
         expect(pagesOf(stage)).toEqual([]);
         await wait(stage, 10);

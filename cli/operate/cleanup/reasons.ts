@@ -5,7 +5,7 @@ import {
   listDeletionSteps,
   type TypedCluster,
 } from '../../../functions/backups/deletion.ts';
-import type { Advice } from '../../../functions/contract/advice.ts';
+import { type Advice, advice, gdf } from '../../../functions/contract/advice.ts';
 import { mayHaveFixedHost } from '../../../functions/contract/fixed-host.ts';
 import { adviseHostChange } from '../../../functions/paging/lead/after-move.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
@@ -127,18 +127,23 @@ export const listDataWarnings = (candidate: Candidate): readonly string[] => {
   ];
 };
 
+const keepClusterAdvice = advice`If your applications have never left an old cluster, it has the current data. First decide which cluster to keep: ${gdf('status')}`;
+
 /** Says how to get applications off an old cluster. A restart helps only if they get the new host and can reach it. */
 export const listClientAdvice = (row: CleanupRow): readonly Advice[] => {
   const { state, region, usage, unpublishedSince } = row.candidate;
   const [active, isFixed] = [findActiveParameter(state.regions), mayHaveFixedHost(state.cache)];
   const isOffered = row.decision.action === 'delete' || row.decision.action === 'wait' || needsName(row);
   if (!active || !(isStillUsed(row) || (isFixed && isOffered && unpublishedSince === undefined))) return [];
+  const decision = isStillUsed(row) ? [keepClusterAdvice] : [];
   if (hasDeclaredPath(state.cache, { from: region, to: active.primaryRegion }))
     return [
+      ...decision,
       isFixed ? adviseHostChange(getTargetHost(active)) : 'Restart the applications that still use an old cluster.',
     ];
   return usage.outcome === 'answered' && isReceivingCommands(usage.value)
     ? [
+        ...decision,
         `Stop any applications that still use an old cluster in ${region}. They may have no network path to ${active.primaryRegion}.`,
       ]
     : [];

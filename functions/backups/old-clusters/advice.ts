@@ -33,7 +33,8 @@ export const strayWritesWarning = withStatement(
 );
 
 /**
- * Returns the task, followed by its alternatives. Without a network path, the new host or a restart would stop an
+ * Returns the task, followed by its alternatives. Nothing shows whether the applications have ever left the old cluster,
+ * so either cluster may have the current data. Without a network path, the new host or a restart would stop an
  * application that works.
  */
 export const adviseOnOldCluster = (
@@ -44,22 +45,27 @@ export const adviseOnOldCluster = (
   const [active, host] = [getPublishedCluster(cache, parameter), getTargetHost(parameter)];
   const withHost = (text: string): Advice => withStatement('ChangeHost', text, host);
   const options = { existing: true, region, clusterId: getIdIfAmbiguous(cache, old), dryRun: true };
-  const comparison = advice`To keep ${id} instead, first compare the clusters: ${gdfCommand('restore', name, options)}`;
+  const decision = `Decide which cluster to keep. If your applications have never left ${id}, it has the current data.`;
+  const comparison = advice`To keep ${id}, first compare the clusters: ${gdfCommand('restore', name, options)}`;
+  const keepActive = `To keep ${active.id} and lose the writes to the old cluster`;
   if (hasDeclaredPath(cache, { from: region, to: active.region }))
     return [
-      withHost(`Restart the applications that still use ${id}. If they have a fixed host, first set it to ${host}.`),
+      decision,
       comparison,
+      withHost(
+        `${keepActive}, restart the applications that still use ${id}. If they have a fixed host, first set it to ${host}.`,
+      ),
     ];
   const leave = `the applications that still use ${id}, or set their host to ${host} if they can reach ${active.region}.`;
   if (entersIsolatedNetwork(cache, { to: region })) return [withHost(`Stop ${leave}`)];
   const move = gdfMoveCommand([name], { region, dryRun: true });
   return [
-    `Decide which cluster to keep. Applications in ${region} may be unable to reach ${active.region}.`,
+    `${decision} Applications in ${region} may be unable to reach ${active.region}.`,
+    comparison,
     ...(cache.restore[region]
       ? [advice`To see how to bring the data from ${active.region} to ${region}: ${move}`]
       : []),
-    withHost(`To keep ${active.id}, stop ${leave}`),
-    comparison,
+    withHost(`${keepActive}, stop ${leave}`),
   ];
 };
 

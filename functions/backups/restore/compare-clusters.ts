@@ -109,9 +109,9 @@ export const findRollbackBackup = (cluster: UnusedCluster): string | undefined =
     ?.backup;
 };
 
-/** Describes a cluster's missing writes in one sentence. */
+/** Describes a cluster's missing writes in one sentence. Clients that never left it may have written to it since. */
 export const formatMissingWrites = (id: string, dataFrom: string): string =>
-  `${id} is missing all writes since ${formatDateTime(dataFrom)}, unless you have copied them.`;
+  `${id} is missing the writes to other clusters since ${formatDateTime(dataFrom)}, unless you have copied them.`;
 
 /** Mentions any backup that was created after clients left a cluster, however soon after. */
 export const formatNewerBackupNotes = (backup: Manifest | undefined, dataFrom: string): readonly string[] =>
@@ -178,5 +178,5 @@ const findPasswordRisk = ({ from, to }: CutoverComparison): string | undefined =
 
 const findAgeRisk = ({ from, to, backup, dataFrom }: CutoverComparison): string | undefined =>
   from.count.outcome !== 'answered' && backup && dataFrom !== undefined && isMuchNewer(backup, dataFrom)
-    ? `${to.id} is missing all writes since ${formatDateTime(dataFrom)}, while the backup ${backup.backup} includes them up to ${formatDateTime(backup.dataFrom)}`
+    ? `${to.id} is missing the writes to other clusters since ${formatDateTime(dataFrom)}, while the backup ${backup.backup} includes them up to ${formatDateTime(backup.dataFrom)}`
     : undefined;

@@ -103,9 +103,9 @@ const parameter = { primaryRegion: away, primary: `${abroad.id}.example` } as ne
 const printed = (texts: readonly unknown[] = []) => print({} as never, joinAdvice(texts as never, '\n'));
 
 test.each([
-  ['a path', peered, /^Restart .* catalog-usw2.example\.\n.*--existing.*$/],
-  ['no path', apart, /^Decide .*\n.*gdf move.*\n.* if they can reach us-west-2\.\n.*--existing.*$/],
-  ['no restore at home', { ...(apart as object), restore: {} }, /^Decide .*\nTo keep catalog-usw2.*\n.*--existing.*$/],
+  ['a path', peered, /^Decide .*\n.*--existing.*\nTo keep catalog-usw2 and lose .* catalog-usw2.example\.$/],
+  ['no path', apart, /^Decide .*\n.*--existing.*\n.*gdf move.*\n.* if they can reach us-west-2\.$/],
+  ['no restore at home', { ...(apart as object), restore: {} }, /^Decide .*\n.*--existing.*\nTo keep catalog-usw2.*$/],
   ['an isolated old cluster', withNetwork({ isolated: true }), /^Stop .*$/],
 ])('with %s, the advice offers only what can work', (_, cache, text) =>
   expect(printed(adviseOnOldCluster(atHome, { name: 'catalog', cache: cache as never, parameter }))).toMatch(text),

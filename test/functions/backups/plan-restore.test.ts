@@ -290,7 +290,7 @@ test.each<[string, RegExp | undefined, ReturnType<typeof planned>]>([
   ],
   [
     'data that is a day older than the backup',
-    /is missing all writes since 2026-12-21/,
+    /is missing the writes to other clusters since 2026-12-21/,
     moving(undefined, 100, { promotedAt: '2026-12-21T00:00:00.000Z' }),
   ],
   ['any keys, if nothing else is left', undefined, moving(undefined, 0, { backups: [] })],
