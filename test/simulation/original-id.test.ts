@@ -20,7 +20,7 @@ test('the printed commands bring caches back to their original hosts, except a s
 
     const cleanup = await gdf('gdf cleanup catalog-use1 carts-use1 legacy-use1');
     expect(cleanup).toMatchObject(saying(0, /^(?!.*import).*stop your pipeline/s));
-    const move = await gdf(offered(await gdf(offered(cleanup, 'To preview the move back')), 'To keep the application'));
+    const move = await gdf(offered(await gdf(offered(cleanup, 'To preview a failback')), 'To keep the application'));
     expect(move).toMatchObject(
       saying(0, /catalog, carts: The cluster ID has kept.*legacy: The cluster ID has not kept/s),
     );

@@ -1,4 +1,5 @@
 import { gdf } from '../../../functions/contract/advice.ts';
+import { failbackLabel } from '../../../functions/paging/lead/remaining-tasks.ts';
 import { buildCleanupCommand, formatQualifiedId } from '../../../functions/paging/pages/cleanup-command.ts';
 import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
@@ -179,7 +180,7 @@ export const formatFailback = (session: PrintSession, rows: readonly CleanupRow[
   const regions = new Set(rows.filter(precedesFailback).map(({ candidate }) => candidate.region));
   return [...regions].flatMap((region) => {
     const command = gdfMoveCommand([], { region, dryRun: true });
-    return ['', `To preview the move back to ${region}:`, indented(formatForTerminal(session, command))];
+    return ['', `${failbackLabel}:`, indented(formatForTerminal(session, command))];
   });
 };
 

@@ -7,7 +7,8 @@ import type { PageCommand } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Page } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
-import { gdfCommand, gdfMoveCommand } from '../../paging/pages/gdf-command.ts';
+import { describeFailback } from '../../paging/lead/remaining-tasks.ts';
+import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { CallResult } from '../../ports.ts';
 import { buildWorkflowListLink } from '../../shared/console-link.ts';
 import { formatDuration } from '../../shared/time.ts';
@@ -106,7 +107,6 @@ export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly Compl
   const failbackCaches = moves
     .filter(({ cache }) => cache.home === localRegion && cache.restore[localRegion])
     .map(({ name }) => name);
-  const dryRun = gdfMoveCommand(failbackCaches, { region: localRegion, dryRun: true });
   return {
     kind: 'ledTo',
     datastore: undefined,
@@ -119,12 +119,12 @@ export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly Compl
     move: { stage: 'done', from: localRegion, to: remoteRegion },
     action: withStatement(
       'RestartClients',
-      `Check that your applications in ${localRegion} can write. Restart them only if they can reach ${remoteRegion}.${isHome ? ' Then decide whether to move the caches back.' : ''}`,
+      `Check that your applications in ${localRegion} can write. Restart them only if they can reach ${remoteRegion}.${isHome ? ' Then decide whether to fail back.' : ''}`,
     ),
     facts: [
+      ...(failbackCaches.length > 0 ? [describeFailback(failbackCaches, localRegion)] : []),
       ...moves.map(formatKeyCounts),
       ...moves.filter(({ cache }) => mayHaveFixedHost(cache)).map(formatNewHost),
-      ...(failbackCaches.length > 0 ? [advice`To see how to move them back with their data, run: ${dryRun}`] : []),
       advice`Keys are not copied from the old clusters in ${localRegion}. To see whether they are still in use, run: ${gdfCommand('cleanup', [], { dryRun: true })}`,
     ],
     opensIncident: true,

@@ -2,6 +2,7 @@ import { type Advice, advice, withStatement } from '../../contract/advice.ts';
 import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
 import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import { describeFailback } from '../../paging/lead/remaining-tasks.ts';
 import { gdfCommand, gdfMoveCommand } from '../../paging/pages/gdf-command.ts';
 import { hasDeclaredPath } from '../../placement/network-path.ts';
 import type { Problem } from '../../problems/problem.ts';
@@ -58,13 +59,14 @@ export const adviseOnOldCluster = (
     ];
   const leave = `the applications that still use ${id}, or set their host to ${host} if they can reach ${active.region}.`;
   if (entersIsolatedNetwork(cache, { to: region })) return [withHost(`Stop ${leave}`)];
-  const move = gdfMoveCommand([name], { region, dryRun: true });
+  const move =
+    region === cache.home
+      ? describeFailback([name], region)
+      : advice`To preview a move to ${region}: ${gdfMoveCommand([name], { region, dryRun: true })}`;
   return [
     `${decision} Applications in ${region} may be unable to reach ${active.region}.`,
     comparison,
-    ...(cache.restore[region]
-      ? [advice`To see how to bring the data from ${active.region} to ${region}: ${move}`]
-      : []),
+    ...(cache.restore[region] ? [move] : []),
     withHost(`${keepActive}, stop ${leave}`),
   ];
 };

@@ -8,7 +8,8 @@ import type { PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Availability } from '../../health/availability.ts';
 import type { AlertKey } from '../../paging/incidents.ts';
-import { gdfCommand, gdfMoveCommand } from '../../paging/pages/gdf-command.ts';
+import { describeFailback } from '../../paging/lead/remaining-tasks.ts';
+import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { hasDeclaredPath } from '../../placement/network-path.ts';
 import { withFullStop } from '../../shared/sentence.ts';
@@ -60,12 +61,6 @@ export const buildCacheMovedPage = ({
   summary: `The parameter in ${localRegion} now also points to ${published}. Existing connections still go to ${localRegion}.`,
   move: { stage: 'done', from: localRegion, to: published, host },
   ...compareClusters({ name, cache, localRegion, previousCluster, used, isEmptied }),
-  details:
-    localRegion === cache.home && cache.restore[localRegion]
-      ? [
-          advice`To see how to move clients back with the data from ${used.id}, run: ${gdfMoveCommand([name], { region: localRegion, dryRun: true })}`,
-        ]
-      : [],
   // Applications in this Region may now be unable to write, and no check would detect that.
   ...(missedAt &&
     !hasDeclaredPath(cache, { from: localRegion, to: published }) && {
@@ -104,6 +99,10 @@ const compareClusters = ({
     ? `${isEmptied ? `Keep ${previousCluster.id} if you may still need its keys` : `Do not delete ${previousCluster.id} yet`}: it holds far more keys than the cluster that clients use.`
     : `Decide what to do with ${previousCluster.id} in ${localRegion}.`,
   facts: [
+    // A failback keeps the active cluster's data, so it comes before the cutover that does not.
+    ...(localRegion === cache.home && used.region !== localRegion && cache.restore[localRegion]
+      ? [describeFailback([name], localRegion)]
+      : []),
     formatKeyCount(previousCluster),
     formatKeyCount(used),
     ...(isEmptied ? [`${used.id} was created without data.`] : []),
@@ -122,7 +121,7 @@ const compareClusters = ({
             ...buildCutoverRequest(
               { name, cache },
               previousCluster,
-              `To move clients back to ${previousCluster.id} and lose their writes since the cutover, if its data is intact ${cutoverRiskCaveat}`,
+              `To move clients back to ${previousCluster.id} and lose their writes since the cutover, only if it has better data than ${used.id} ${cutoverRiskCaveat}`,
             ),
             condition: 'if',
           },

@@ -1,6 +1,7 @@
 import { type Advice, advice } from '../../contract/advice.ts';
 import type { Config } from '../../contract/config.ts';
 import type { RemainingTask } from '../../contract/recovery.ts';
+import type { Region } from '../../contract/region.ts';
 import { buildCleanupCommand } from '../pages/cleanup-command.ts';
 import { gdfCommand, gdfMoveCommand } from '../pages/gdf-command.ts';
 
@@ -24,7 +25,7 @@ export const describeRemainingTasks = (
         backup: advice`A scheduled backup has failed or is late. Check the data, and then take one: ${gdfCommand('backup', names)}`,
         configure: advice`A failback of ${names.join(', ')} needs restore settings for the home Region. To see them: ${gdfCommand('ready', names.length > 1 ? [] : names)}`,
         freeId: advice`A failback needs a free cluster ID in the home Region. To check whether an old cluster can be deleted: ${cleanup}`,
-        failback: advice`To preview a failback to the home Region: ${move}`,
+        failback: describeFailback(names, region),
         reverse: advice`The last failover was from ${region}. If that is the usual primary Region, preview a failback: ${move}`,
         cleanup: advice`You are still charged for ${clusters.length > 1 ? 'inactive clusters. To check whether they' : 'an inactive cluster. To check whether it'} can be deleted: ${cleanup}`,
       }[kind];
@@ -32,3 +33,9 @@ export const describeRemainingTasks = (
   });
 
 const order: readonly RemainingTask['kind'][] = ['backup', 'configure', 'freeId', 'failback', 'reverse', 'cleanup'];
+
+/** Pages and gdf introduce a failback with the same words, so that an operator does not take it for several options. */
+export const failbackLabel = 'To preview a failback to the home Region';
+
+export const describeFailback = (names: readonly string[], home: Region): Advice =>
+  advice`${failbackLabel}: ${gdfMoveCommand(names, { region: home, dryRun: true })}`;

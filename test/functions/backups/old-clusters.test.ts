@@ -104,12 +104,23 @@ const printed = (texts: readonly unknown[] = []) => print({} as never, joinAdvic
 
 test.each([
   ['a path', peered, /^Decide .*\n.*--existing.*\nTo keep catalog-usw2 and lose .* catalog-usw2.example\.$/],
-  ['no path', apart, /^Decide .*\n.*--existing.*\n.*gdf move.*\n.* if they can reach us-west-2\.$/],
+  [
+    'no path',
+    apart,
+    /^Decide .*\n.*--existing.*\nTo preview a failback.*gdf move.*\n.* if they can reach us-west-2\.$/,
+  ],
   ['no restore at home', { ...(apart as object), restore: {} }, /^Decide .*\n.*--existing.*\nTo keep catalog-usw2.*$/],
   ['an isolated old cluster', withNetwork({ isolated: true }), /^Stop .*$/],
 ])('with %s, the advice offers only what can work', (_, cache, text) =>
   expect(printed(adviseOnOldCluster(atHome, { name: 'catalog', cache: cache as never, parameter }))).toMatch(text),
 );
+
+test('a move to an old cluster in the recovery Region is not called a failback', () => {
+  const cache = { ...(apart as object), home: away } as never;
+  expect(printed(adviseOnOldCluster(atHome, { name: 'catalog', cache, parameter }))).toMatch(
+    /a move to us-east-1: gdf move/,
+  );
+});
 
 const problemOf = (usage: ReturnType<typeof usageOf> | undefined, wasPaged: boolean, cluster: object = atHome) =>
   findOldClusterProblem({ ...cluster, host: 'old.example', usage } as never, {

@@ -1,7 +1,11 @@
 import { expect, test } from '@jest/globals';
 import { adviseRollback } from '../../../functions/backups/advice/rollback.ts';
 import { formatLastKeyCount } from '../../../functions/backups/restore/compare-clusters.ts';
-import { buildClusterReturnedPage, withJournalFailure } from '../../../functions/backups/watch/cache-pages.ts';
+import {
+  buildCacheMovedPage,
+  buildClusterReturnedPage,
+  withJournalFailure,
+} from '../../../functions/backups/watch/cache-pages.ts';
 import { getLastKeyCount, withPendingCount } from '../../../functions/backups/watch/cluster-record.ts';
 import { buildDataLossPage } from '../../../functions/paging/pages/outage.ts';
 import { messageOf } from '../../support/printed.ts';
@@ -80,6 +84,19 @@ test('the page for a returned cluster compares the clusters, and resolves no inc
   expect(messageOf(returned).body).toMatch(/Do not delete catalog-use1 yet.*620 keys.*120 keys.*--existing/s);
   expect(returned.resolvesKeys).toBeUndefined();
 });
+
+test.each([buildCacheMovedPage, buildClusterReturnedPage])(
+  '%p offers the failback that keeps the data before the cutover that loses it',
+  (buildPage) => {
+    const move = { ...entry, previousCluster: counted(home, 90), used: counted(away, 100), open: [] };
+    const { body } = messageOf(buildPage(move));
+    expect(body.match(/.*gdf (move|restore|cleanup).*/)?.[0]).toBe(
+      'To preview a failback to the home Region: gdf move catalog --region us-east-1 --dry-run',
+    );
+    expect(body).toMatch(/lose their writes.*\n.*--existing/);
+    expect(messageOf(buildPage({ ...move, used: { ...move.used, ...spare } })).body).not.toContain('gdf move');
+  },
+);
 
 test.each([
   [[], undefined, []],
