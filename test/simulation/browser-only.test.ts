@@ -92,8 +92,11 @@ test('the inputs in the list of remaining tasks, and in the outputs, bring a res
     await stage.advance(5 * minuteMs);
     const prepared = await paste(stage, { ...restoreInput, backup }, { workflow: restore, region: home });
     expect(prepared.summary).toMatch(/'nextRuns' has the input/);
-    const [{ input, region, stateMachine }] = prepared.nextRuns;
-    expect(await paste(stage, input, { workflow: stateMachine, region })).toMatchObject({ outcome: 'published' });
+    const startNext = ({ nextRuns: [{ input, region, stateMachine }] }: typeof prepared) =>
+      paste(stage, input, { workflow: stateMachine, region });
+    const dryRun = await startNext(prepared);
+    expect(dryRun).toMatchObject({ outcome: 'planned' });
+    expect(await startNext(dryRun)).toMatchObject({ outcome: 'published' });
     expect(catalog.see.published(home)?.primaryRegion).toBe(home);
   }));
 

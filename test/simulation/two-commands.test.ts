@@ -41,7 +41,7 @@ test('a rollback is brief, status offers its cutover, and history and the report
     expect(happenings.map(({ what }) => what).join()).toMatch(/The parameter in us-east-1 points to \S*catalog-use1-b/);
     expect(verdict.sentences).toContainEqual(expect.stringMatching(/^The run reported: .* currently holds/));
     expect(verdict.sentences.join()).not.toMatch(/The run reported: (The run reported|One run)/);
-    expect(verdict.sentences.join()).not.toContain('Nothing is restored');
+    expect(verdict.sentences.join()).not.toContain('Clients get the data');
     expect([loss.verdict, figures[0]?.note, figures[1]?.value]).toEqual([
       'since-backup',
       'from the backup to the cutover',

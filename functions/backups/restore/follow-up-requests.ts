@@ -68,6 +68,10 @@ export const isInClientsRegion = ({ region, replicationGroupId: id, inUse, asked
 export const isAwaitingRequestedCutover = ({ outcome, obstacles, asked, isDown }: RestoreResult): boolean =>
   outcome === 'held' && obstacles.length === 0 && asked?.keepClients === true && !isDown;
 
+/** A request does not say whether it is a step of a planned move, but such a step always specifies its backup. */
+export const mayBePlannedMove = (result: RestoreResult): boolean =>
+  isAwaitingRequestedCutover(result) && result.asked?.backup !== undefined;
+
 /** Whether a dry run shows a restore that would only duplicate a running restore of the same cluster. */
 export const wouldDuplicateRestore = ({
   outcome,
@@ -218,6 +222,11 @@ const listLocalRequests = (result: RestoreResult): readonly PageRequest[] => {
     return listIsolatedCutoverRequests(
       toCutoverRequest(`To move clients to ${result.replicationGroupId} and lose ${loss}`),
     );
+  }
+  // A move to another Region must wait for the application's other caches.
+  if (mayBePlannedMove(result) && result.inUse && result.inUse.region !== region) {
+    const cutover = toCutoverRequest('To check the cutover, once all the caches that move with this one are ready');
+    return [{ ...cutover, condition: 'once', input: { ...cutover.input, dryRun: true } }];
   }
   // The restored cluster is ready, but another one is serving clients. Only an operator can decide which is correct.
   if (outcome === 'held')

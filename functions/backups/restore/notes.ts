@@ -267,7 +267,7 @@ const wordings = {
   NothingRestored: define(
     { severity: 'detail', statement: 'AllLost' },
     { id: text },
-    ({ id }) => `Nothing is restored or copied. Clients get the data that is currently in ${id}.`,
+    ({ id }) => `Clients get the data that is currently in ${id}.`,
   ),
   RiskAccepted: define({ severity: 'loss' }, { risk: text }, ({ risk }) => `The request accepts this risk: ${risk}.`),
 

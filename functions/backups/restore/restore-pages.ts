@@ -37,6 +37,7 @@ import {
   listFollowUpCommands,
   listFollowUpRequests,
   listOldClusterDryRuns,
+  mayBePlannedMove,
   wouldCutOver,
   wouldDuplicateRestore,
 } from './follow-up-requests.ts';
@@ -339,10 +340,9 @@ const getNextAction = (result: RestoreResult): Advice | undefined => {
   if (result.sourceDatastore)
     return 'Copy the data that you need from the restored cluster. To load a whole backup into the datastore, see the runbook.';
   if (!result.asked?.keepClients) return withSeverity('detail', 'Decide which of the two clusters clients should use.');
-  // A planned move sends this page too. It always specifies its backup.
-  return result.asked.backup === undefined
-    ? 'Move the clients when you are ready.'
-    : advice`Move the clients when you are ready. If ${gdf('move')} or ${gdf('restore --fresh')} started this run, it moves them.`;
+  return mayBePlannedMove(result)
+    ? advice`If ${gdf('move')} or ${gdf('restore --fresh')} started this run, wait for it to move the clients. Otherwise, move them when you are ready.`
+    : 'Move the clients when you are ready.';
 };
 
 const getDryRunAdvice = (result: RestoreResult): Advice => {

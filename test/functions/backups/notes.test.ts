@@ -92,7 +92,7 @@ test('accepted risks are read from the coded notes only', () => {
 
 test.each([
   [true, { notes: ['reworded'], codedNotes: [{ code: 'NothingRestored' }] }],
-  [true, { notes: [formatNote({ code: 'NothingRestored', id: 'a' })] }],
+  [true, { notes: ['Nothing is restored or copied. Clients get the data that is currently in a.'] }],
   [false, { notes: ['unknown'] }],
 ])('a note is identified by its code, or else by its released wording: %s for %j', (expected, report) =>
   expect(hasNoteCode(report, { index: 0, codes: ['NothingRestored'] })).toBe(expected),

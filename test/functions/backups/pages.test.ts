@@ -271,8 +271,16 @@ test.each<[string, Page, cache?: typeof catalog]>([
     ending({ keepClients: true, empty: true }, { published: { held: 'as requested', degraded: [] } }),
   ],
   [
-    'the cluster is ready||If gdf move .* started this run|--existing',
-    ending({ keepClients: true, backup: 'b' }, { published: { held: 'as requested', degraded: [] } }),
+    'the cluster is ready||^If gdf move .* started this run, wait|^(?!.*us-west-2 --existing).*us-west-2 --dry-run --existing',
+    ending({ keepClients: true, backup: 'b', ...inUse('served') }, stays(false)),
+  ],
+  [
+    'the cluster is ready||^If gdf move .* started this run, wait|^(?!.*--dry-run).*--existing',
+    ending({ ...beside('served'), keepClients: true, backup: 'b' }, stays(false), withSpare),
+  ],
+  [
+    'CLIENTS MOVED|||^(?!.*Nothing is restored).*Clients get the data that is currently in catalog-usw2',
+    ending(withNotes(aRestoration({ existing: true }), [{ code: 'NothingRestored', id: 'catalog-usw2' }]), published()),
   ],
   ['DRY RUN||would not move clients|--keep-clients', ending({ ...dryRun, ...inUse('unseen'), keepClients: true })],
   ['DRY RUN|||current data.*gdf move catalog --region us-west-2 --dry-run', ending({ ...dryRun, ...inUse('served') })],
