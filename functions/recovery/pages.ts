@@ -23,7 +23,8 @@ export const buildRecoveryPage = ({ config, region }: Sender, { kind, names, tas
     return {
       ...page,
       kind: 'remaining',
-      headline: kind === 'list' ? 'finish the recovery' : 'finish the recovery (last reminder)',
+      // A planned move leaves the same tasks, and the parameter does not say why the clients moved.
+      headline: kind === 'list' ? 'remaining tasks' : 'remaining tasks (last reminder)',
       summary: `These tasks remain for ${names.join(', ')}.`,
       tasks,
       facts: [
