@@ -1,6 +1,14 @@
-import { type Advice, type Audience, print, runbookSection, toAnchor } from '../../functions/contract/advice.ts';
+import {
+  type Advice,
+  type Audience,
+  getAdviceParts,
+  print,
+  runbookSection,
+  toAnchor,
+} from '../../functions/contract/advice.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { runbookPath } from '../../functions/contract/names.ts';
+import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { gdf as program } from './programs.ts';
 
 /** The session settings that control how advice is printed. */
@@ -29,4 +37,17 @@ export const formatRunbookReference = (config: Audience, heading: string): strin
   if ((config.runbook ?? runbookPath) !== runbookPath) return print(config, runbookSection(heading));
   const flags = config.name === undefined ? '' : ` --deployment ${config.name}`;
   return `${program} explain ${heading.includes(' ') ? toAnchor(heading) : heading}${flags}`;
+};
+
+/** Replaces the `gdf cleanup` commands in a list with one that has all their names, so that it waits only once. Pure. */
+export const mergeCleanupCommands = (commands: readonly Advice[]): readonly Advice[] => {
+  const names = [...new Set(commands.flatMap(listCleanupNames))];
+  const others = commands.filter((command) => listCleanupNames(command).length === 0);
+  return names.length > 0 ? [gdfCommand('cleanup', names), ...others] : others;
+};
+
+const listCleanupNames = (command: Advice): readonly string[] => {
+  const [part] = getAdviceParts(command);
+  const call = typeof part === 'object' ? part.call : undefined;
+  return call?.verb === 'cleanup' && Object.keys(call.options).length === 0 ? call.names : [];
 };

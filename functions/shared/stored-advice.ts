@@ -4,7 +4,7 @@ import { gdfVerbs } from '../contract/gdf-verbs.ts';
 /** The only patterns for the orchestrator's own sentences. They read what a Region has stored or returned as text. */
 
 const commandPattern = new RegExp(
-  `(\\baws (?:ec2|elasticache|stepfunctions) [a-z -]+ --.*?(?=\`| aws |\\)?\\. |\\)?\\.?$)|(?<=: )gdf (?:--deployment \\w+ )?(?:${gdfVerbs.join('|')})\\b[\\w -]*)`,
+  `(\\baws (?:ec2|elasticache|stepfunctions) [a-z -]+ --.*?(?=\`| aws |\\)?\\. |\\)?\\.?$)|(?<=: )gdf (?:--deployment \\w+ )?(?:${gdfVerbs.join('|')})\\b[\\w @-]*)`,
 );
 
 /**

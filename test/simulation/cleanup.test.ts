@@ -88,7 +88,9 @@ test('after an outage, three commands fail back every kind of cache and make it 
     expect(first).toMatchObject(saying(1, /id = "legacy-use1-b@us-east-1".*name them.*waiting.*Deleted 3 of 6/s));
     expect(first.text).toMatch(/not an aws_elasticache_cluster.*will delete 3 clusters, and skip 3\./s);
     expect(deletedIn(stage)).toEqual(['carts-usw2', 'catalog-usw2', 'legacy-usw2']);
-    expect(await gdf('gdf ready --caches')).toMatchObject(saying(1, /^(?!.*aws ).*gdf cleanup\n/s));
+    const ready = await gdf('gdf ready --caches');
+    expect(ready).toMatchObject(saying(1, /^(?!.*aws )/s));
+    expect(offered(ready, 'To delete those clusters')).toBe(offered(first, 'If you no longer need'));
     expect(await gdf(offered(first, 'If you no longer need'))).toMatchObject(
       saying(0, /(deleted, with the final snapshot final-.*){3}Deleted 3 of 3/s),
     );

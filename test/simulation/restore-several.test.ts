@@ -32,7 +32,10 @@ test('all caches get the backups that were shown, within 45 s of the slowest res
     const goHome = `gdf restore --all --fresh --region ${home}`;
     const moved = await gdf(goHome);
     expect(moved).toMatchObject(
-      saying(0, /blocks the next restore[\s\S]*once it is idle:\n {2}\S*gdf cleanup\n\n[\s\S]*Moved 3 of 3/),
+      saying(
+        0,
+        /blocks the next restore[\s\S]*once it is idle:\n {2}\S*gdf cleanup catalog legacy carts\n\n[\s\S]*Moved 3 of 3/,
+      ),
     );
     expect([/was not moved/g, /gdf ready/g].map((words) => moved.result.match(words)?.length)).toEqual([1, 1]);
     await stage.advance(2 * minuteMs);

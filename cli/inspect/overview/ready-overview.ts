@@ -1,12 +1,12 @@
 import type { Advice, Audience } from '../../../functions/contract/advice.ts';
-import { advice, gdf, joinAdvice, print } from '../../../functions/contract/advice.ts';
+import { advice, joinAdvice, print } from '../../../functions/contract/advice.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
 import type { Session } from '../../aws/session.ts';
-import { formatForTerminal, formatRunbookReference } from '../../output/format-advice.ts';
+import { formatForTerminal, formatRunbookReference, mergeCleanupCommands } from '../../output/format-advice.ts';
 import type { Note, NoteSubject } from '../../output/notes.ts';
 import { formatNotes, toWarningNote } from '../../output/notes.ts';
 import { danger, indented, type Line, type Piece, warning } from '../../output/text.ts';
@@ -255,8 +255,8 @@ const formatDeletionLines = (findings: readonly Finding[], session: PrintSession
       : [];
   return [
     ...formatCommandList(
-      'To delete those clusters once they are idle, run this, and then the command that it prints for any original ones:',
-      deletions.filter(({ kind }) => kind === 'gdf').map(() => gdf('cleanup')),
+      'To delete those clusters once they are idle, run:',
+      mergeCleanupCommands(deletions.filter(({ kind }) => kind === 'gdf')),
     ),
     ...formatCommandList(
       "If you no longer need a datastore's restored copy, delete it:",

@@ -128,10 +128,8 @@ const toRow = (move: MoveContext, result: MoveResult): BatchRow => {
   };
 };
 
-/** Without a name, `gdf ready` and `gdf cleanup` cover all caches. */
+/** Without a name, `gdf ready` covers all caches. */
 const coverAllCaches = ([purpose, command]: SuggestedCommand, name: string): SuggestedCommand => [
   purpose,
-  ['ready', 'cleanup']
-    .filter((verb) => isDeepStrictEqual(command, gdfCommand(verb, name)))
-    .map((verb) => gdf(verb))[0] ?? command,
+  isDeepStrictEqual(command, gdfCommand('ready', name)) ? gdf('ready') : command,
 ];

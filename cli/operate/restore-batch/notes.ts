@@ -5,7 +5,7 @@ import type { PageRequest } from '../../../functions/contract/message.ts';
 import { type ComposedPage, composePage } from '../../../functions/paging/pages/compose.ts';
 import { toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import type { Session } from '../../aws/session.ts';
-import { formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
+import { formatForTerminal, mergeCleanupCommands, type PrintOptions } from '../../output/format-advice.ts';
 import { formatNotes } from '../../output/notes.ts';
 import type { Line } from '../../output/text.ts';
 import type { SuggestedCommand } from '../restore-fresh/move.ts';
@@ -124,6 +124,6 @@ export const formatSuggestions = (session: PrintOptions, suggestions: readonly S
   return [...Map.groupBy(suggestions, ([heading]) => format(heading))].flatMap(([heading, group]) => [
     '',
     `${heading}:`,
-    ...new Set(group.map(([, command]) => `  ${format(command)}`)),
+    ...new Set(mergeCleanupCommands(group.map(([, command]) => command)).map((command) => `  ${format(command)}`)),
   ]);
 };

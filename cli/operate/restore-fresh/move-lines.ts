@@ -9,6 +9,7 @@ import type { RestoreReport, StartedRestore } from '../../../functions/contract/
 import type { RestoreFinding } from '../../../functions/contract/restore-checks.ts';
 import { buildHeadline, type Headline } from '../../../functions/paging/lead/headline.ts';
 import { describeRestartBlockers } from '../../../functions/paging/lead/restart-blockers.ts';
+import { buildOldClusterCleanup } from '../../../functions/paging/pages/cleanup-command.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
@@ -140,11 +141,12 @@ export const describeCompletedMove = (
   const { warnings, notes } = buildCaveats(move, { stage: 'done', restartBlockers }, [
     withStatement('RestartClients', restartInstruction),
   ]);
+  const source = findClusterView(cacheState, from);
   // If the DNS record was not updated, DNS clients still use the old cluster.
-  const isUnused = degraded.length === 0 && findClusterView(cacheState, from)?.globalReplicationGroupId === undefined;
+  const isUnused = degraded.length === 0 && source?.globalReplicationGroupId === undefined;
   const deletion: SuggestedCommand = [
     aboutSource('reminder', (cluster) => `You are still charged for ${cluster}. To delete it once it is idle`),
-    gdfCommand('cleanup', name),
+    buildOldClusterCleanup(cacheState.deployment, { name, cluster: from, isRestored: source?.backup !== undefined }),
   ];
   return {
     outcome: 'moved',

@@ -2,10 +2,12 @@ import type { ClusterView } from '../../backup-ports.ts';
 import { advice, joinAdvice, print } from '../../contract/advice.ts';
 import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
+import type { Config } from '../../contract/config.ts';
 import type { Deployment } from '../../contract/deployment.ts';
 import { maxIdLength } from '../../contract/kinds.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestoreCheck, RestoreFinding } from '../../contract/restore-checks.ts';
+import { buildOldClusterCleanup } from '../../paging/pages/cleanup-command.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import { getIdIfAmbiguous, isSameCluster } from '../clusters.ts';
 import { buildDeleteCommand } from '../deletion.ts';
@@ -28,7 +30,7 @@ interface ClusterSlot {
 }
 
 interface RegionContext {
-  readonly deployment: Deployment;
+  readonly deployment: Deployment & Pick<Config, 'backups'>;
   readonly name: string;
   readonly cache: BackedUpCache;
   readonly region: Region;
@@ -158,9 +160,9 @@ const describeCleanup = (
       deployment,
       advice`When no restore is using it and nobody needs its keys, delete it (${buildDeleteCommand({ ...cluster, region, id })}).`,
     );
-  // `gdf cleanup` deletes an original cluster only by ID, and first explains what that means for Terraform.
-  const purpose = cluster?.backup === undefined ? 'see how to delete it' : 'delete it';
-  const cleanup = advice`To check that it is idle and ${purpose}, run: ${gdfCommand('cleanup', name)}`;
+  const isRestored = cluster?.backup !== undefined;
+  const command = buildOldClusterCleanup(deployment, { name, cluster: { region, id }, isRestored });
+  const cleanup = advice`To check that it is idle and delete it, run: ${command}`;
   // The commands that wait for a snapshot are too long for the first lines of a page.
   const steps = hasGdf
     ? cleanup

@@ -13,6 +13,15 @@ export const buildCleanupCommand = (
   return gdfCommand('cleanup', ids, options);
 };
 
+/**
+ * Builds the `gdf cleanup` command for a cache's old cluster. gdf deletes an original cluster only by its ID. Any other
+ * is left to the cache's name, because an ID also overrides the checks for data that may still be wanted. Pure.
+ */
+export const buildOldClusterCleanup = (
+  config: Pick<Config, 'backups'>,
+  { name, cluster, isRestored }: { readonly name: string; readonly cluster: Cluster; readonly isRestored: boolean },
+): Advice => (isRestored ? gdfCommand('cleanup', name) : buildCleanupCommand(config, [cluster]));
+
 /** Adds the Region if the ID alone would mean a cache, or a cluster in another Region too. */
 const formatClusterArgument = ({ backups = {} }: Pick<Config, 'backups'>, cluster: Cluster): string => {
   const namesakes = Object.values(backups)

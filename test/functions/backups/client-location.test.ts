@@ -116,7 +116,8 @@ test('no finding deletes a member of a Global Datastore, or moves clients to a c
   expect(adviceOf({}, { globalReplicationGroupId: 'g' })).not.toMatch(/delete/);
   expect(adviceOf({}, { status: 'deleting' })).toMatch(/^(?!.*delete it).*Wait until/);
   expect(adviceOf({ clusters: [{ id: 'one' }] })).toMatch(/^To fix this, add this/);
-  expect(adviceOf({ hasGdf: true }, { backup: undefined })).toMatch(/see how to delete it, run: gdf cleanup catalog/);
+  expect(adviceOf({ hasGdf: true }, { backup: undefined })).toMatch(/delete it, run: gdf cleanup one$/);
+  expect(adviceOf({}, { backup: undefined })).toMatch(/delete it, run: gdf cleanup one\. Without gdf/);
   expect(adviceOf({ hasGdf: true })).toMatch(/^(?!.*aws ).*idle and delete it, run: gdf cleanup catalog/);
   expect(adviceOf({ hasGdf: true, isCopy: true, region: away })).toContain('delete it (aws');
   expect(adviceOf({ isCopy: true })).toBe('');

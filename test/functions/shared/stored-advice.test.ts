@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { buildDeleteCommand, describeDeletion } from '../../../functions/backups/deletion.ts';
 import { describeFailedCluster } from '../../../functions/backups/restore/evaluate-restored.ts';
-import { advice, formatAwsCommand, print } from '../../../functions/contract/advice.ts';
+import { advice, formatAwsCommand, getAdviceParts, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { findRejectedMember, parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
@@ -32,4 +32,9 @@ test.each([
   ['the input: cache is missing', undefined],
 ])('an older release that answers %s has rejected the member %s', (message, member) => {
   expect(findRejectedMember(message)).toBe(member);
+});
+
+test('a stored gdf command keeps the Region of a cluster ID', () => {
+  const parts = getAdviceParts(parseStoredAdvice('To delete it, run: gdf cleanup catalog@us-east-1. Then wait.'));
+  expect(parts).toContainEqual(expect.objectContaining({ kind: 'gdf', value: 'cleanup catalog@us-east-1' }));
 });
