@@ -16,6 +16,7 @@ import {
 } from '../../cli/inspect/cache/read-cache.ts';
 import { formatRowLines } from '../../cli/inspect/readiness/rows.ts';
 import { restoreWorkflow } from '../../cli/operate/restore/restore-cache.ts';
+import { describeState } from '../../cli/operate/restore-batch/restore-row.ts';
 import { type Line, renderLine } from '../../cli/output/text.ts';
 import config from '../../failover.config.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
@@ -269,6 +270,14 @@ test.each([
 ])('with warmUp set to %s, gdf restore prints: %s', (warmUp, line) => {
   const payload = { restore: aRestoration({ warmUp }), warm: { isOver: true, since: ago(0) } };
   expect(restoreWorkflow.describeStep({ kind: 'left', state: 'WarmUp', at: now, payload }, '')).toBe(line);
+});
+
+test.each([
+  [undefined, 'your function is warming up the cache'],
+  [{ Error: 'WarmUpFailed' }, undefined],
+])('after a WarmUp with the error %j, a restore of several caches prints: %s', (error, line) => {
+  const payload = { restore: aRestoration({ warmUp: 'arn:aws:lambda:us-west-2:111122223333:function:fill' }), error };
+  expect(describeState({ kind: 'left', state: 'WarmUp', at: now, payload })).toBe(line);
 });
 
 test.each([

@@ -150,8 +150,10 @@ const followRestore = async (
 };
 
 /** Omits the elapsed time, so that the text changes only when the state does. */
-const describeState = ({ kind, state, payload }: Step): string | undefined => {
-  const { restore, cluster } = (kind === 'left' && parseLenient(RestoreState.partial(), payload)) || {};
+export const describeState = ({ kind, state, payload }: Step): string | undefined => {
+  const { restore, cluster, error } = (kind === 'left' && parseLenient(RestoreState.partial(), payload)) || {};
+  // A failed state has no result, and the run's page explains the failure.
+  if (error) return undefined;
   if (state === 'WarmUp' && restore?.warmUp) return 'your function is warming up the cache';
   if (state === 'CheckCluster') return cluster?.isOver || cluster?.availableAt ? cluster.detail : undefined;
   if (state !== 'CreateCluster' || !cluster) return undefined;
