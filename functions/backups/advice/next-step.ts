@@ -14,7 +14,7 @@ export interface CacheOutage {
   readonly isRestoring: boolean;
   /** Someone has just stopped a restore that could end the outage. */
   readonly isStopped: boolean;
-  /** The active cluster, and whether its Region has restore settings. */
+  /** The active cluster, and whether it can be replaced in its own Region. */
   readonly used: CallResult<ClusterView | undefined> | undefined;
   readonly isReplaceable: boolean;
   /** The restore target is in an isolated network, and clients are outside it. */

@@ -123,7 +123,9 @@ export const getCacheOutageStep = (outageState: ObservedCacheOutage): CacheStep 
       target: { region: restoreTarget, status: unused?.status },
     }),
     used: outageState.used,
-    isReplaceable: cache.restore[inUse.region] !== undefined,
+    // Without a backup, a deleted cluster can only be recreated, which needs no restore settings.
+    isReplaceable:
+      cache.restore[inUse.region] !== undefined || (isDeleted(outageState.used) && lacksGoodBackup(outageState)),
     isTargetIsolated: entersIsolatedNetwork(cache, { from: inUse.region, to: restoreTarget }),
     target: isTargetUnreachable
       ? undefined

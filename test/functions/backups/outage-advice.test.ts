@@ -99,3 +99,14 @@ test.each([
   const page = pageOf({ used: answered(undefined), backup });
   expect([printed(page.action), page.requests?.length ?? 0]).toEqual([expect.stringMatching(action), requests]);
 });
+
+test.each([home, away])(
+  '%s advises recreating a deleted cluster without backups or restore settings',
+  (localRegion) => {
+    const page = pageOf({ cache: catalog, localRegion, used: answered(undefined), backup: answered(undefined) });
+    expect([printed(page.action), page.requests]).toEqual([
+      expect.stringMatching(/create an empty cluster/),
+      undefined,
+    ]);
+  },
+);
