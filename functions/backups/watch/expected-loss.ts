@@ -37,8 +37,9 @@ const findCause = ({ inUse, availability, used, run }: OutageFacts): string | un
     : undefined;
 };
 
+/** The `DATA LOST` page says what resolves the incident from then on. */
 export const continuationNotice =
-  'An empty cache will not open another incident. This one stays open until you accept the loss or the loaded keys, or roll back.';
+  'A DATA LOST page will be added to this incident if the cache comes back empty, so you will not be alerted again.';
 
 /**
  * Returns the dedup key for a page that expects the loss. Undefined if the outage has an incident whose page did not,

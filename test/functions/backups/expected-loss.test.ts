@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { formatForPager, resolutionNotes } from '../../../functions/aws/page-formats.ts';
 import { findIncidentExpectingLoss, getExpectedLossKey } from '../../../functions/backups/watch/expected-loss.ts';
 import type { ObservedCacheOutage } from '../../../functions/backups/watch/observed-outage.ts';
 import { buildCacheDownPage } from '../../../functions/backups/watch/outage-pages.ts';
@@ -36,7 +37,11 @@ const pageFor = (facts: Partial<ObservedCacheOutage>) =>
   });
 
 test.each<[string, Partial<ObservedCacheOutage>, RegExp]>([
-  ['was deleted', deleted, /are gone, because the cluster was deleted.*gdf load catalog.*stays open/s],
+  [
+    'was deleted',
+    deleted,
+    /are gone, because the cluster was deleted.*gdf load catalog.*DATA LOST page will be added/s,
+  ],
   ['is being recreated', { used: answered({ status: 'creating' }) }, /was replaced.*gdf load catalog/s],
   ['has no replica', { availability: withoutReplicas }, /has no replica.*gdf load catalog/s],
   ['has no backup either', { ...deleted, backup: answered(undefined) }, /^(?!.*gdf load).*are gone/s],
@@ -52,7 +57,13 @@ test.each<[string, Partial<ObservedCacheOutage>]>([
   ['is out of memory', { availability: { ...withoutReplicas, refusal: 'OOM' } }],
 ])('the page expects no key loss if the cluster %s', (_, facts) => {
   expect(pageFor(facts).opensKey).toBeUndefined();
-  expect(messageOf(pageFor(facts)).body).not.toMatch(/gdf load|stays open/);
+  expect(messageOf(pageFor(facts)).body).not.toMatch(/gdf load|DATA LOST/);
+});
+
+test('the pager is told in only one way how an incident that expects a loss is resolved', () => {
+  const [alert] = formatForPager(messageOf(pageFor(deleted)), { topicArn: 'arn:aws:sns:us-east-1:1:pager', now });
+  expect(alert?.Message).toContain(resolutionNotes.page);
+  expect(alert?.Message).not.toMatch(/stays open|until you accept/);
 });
 
 test('a loss continues only an incident whose first page expected it', () => {
