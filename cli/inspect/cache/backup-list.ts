@@ -88,11 +88,14 @@ export const formatBackupListLines = ({ cache, backups, restoreTakes, unread }: 
   if (backups.length === 0)
     return [title, unread.length > 0 ? '  No backups could be read.' : '  There are no backups yet.'];
   const regionsByBackup = Map.groupBy(Object.keys(restoreTakes), (region) => restoreTakes[region]);
-  const rows = backups.map((item) => toRow(item, regionsByBackup.has(item.backup)));
+  // For a few minutes, one Region may lack a new backup, or not know that one is suspect.
+  const latest = backups.find(({ completeIn, doubt }) => completeIn.length > 0 && doubt === undefined);
+  const rows = backups.map((item) => toRow(item, item === latest));
   const notes = [
+    ...(latest ? [`* ${latest.backup} is the last good backup.`] : []),
     ...[...regionsByBackup].map(([backup, regions]) =>
       backup
-        ? `* A restore in ${regions.join(' or ')} would use ${backup}.`
+        ? `A restore in ${regions.join(' or ')} would use ${backup}.`
         : `A restore in ${regions.join(' or ')} would not find a complete, good backup.`,
     ),
     ...backups.flatMap(formatBackupNotes),
@@ -120,9 +123,9 @@ export const formatExpiryWarning = (
 
 const toRow = (
   { backup, dataFrom, keys, bytes, completeIn, doubt }: BackupEntry,
-  isDefault: boolean,
+  isLatest: boolean,
 ): readonly Piece[] => [
-  { text: `${backup}${isDefault ? ' *' : ''}${doubt ? ' ?' : ''}`, style: doubt ? 'warn' : undefined },
+  { text: `${backup}${isLatest ? ' *' : ''}${doubt ? ' ?' : ''}`, style: doubt ? 'warn' : undefined },
   dataFrom === undefined ? '-' : formatDateTime(dataFrom),
   String(keys ?? '-'),
   bytes === undefined ? '-' : formatSize(bytes),
