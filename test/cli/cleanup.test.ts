@@ -224,7 +224,14 @@ test.each<[string, number, Changes]>([
   ['is active', 0, atHome],
 ])('with another file, a cluster that %s gets %i commands that free its ID', (_, count, changes) => {
   const candidate = aCandidate({ ...otherFile, ...changes });
-  expect(listRemedies({ candidate, decision: decideCleanup(candidate) })).toHaveLength(count);
+  const commands = listRemedies({ candidate, decision: decideCleanup(candidate) }).map(([, each]) => printed(each));
+  expect(commands.filter((command) => command.startsWith('aws'))).toHaveLength(count);
+});
+
+test('with another file, gdf gives the command that lists the settings that differ', () => {
+  const candidate = aCandidate(otherFile);
+  const [[, command] = []] = listRemedies({ candidate, decision: decideCleanup(candidate) });
+  expect(printed(command)).toBe('gdf deploy --dry-run');
 });
 
 test('after a key loss, gdf does not offer to delete a cluster without a snapshot', () => {

@@ -197,11 +197,17 @@ export const listRemedies = ({ candidate, decision, failure }: CleanupRow): read
       return listManualSteps(cluster, now);
     // A restore may need the ID, and must not have to wait for a deployment.
     case 'ConfigDiffers':
-      return decision.isOnlyBlocker ? listManualSteps(cluster, now) : [];
+      return [compareSettings, ...(decision.isOnlyBlocker ? listManualSteps(cluster, now) : [])];
     default:
       return [];
   }
 };
+
+/** A Region reports only a hash of its configuration. The settings are in its zip file, which needs more permissions. */
+const compareSettings: Remedy = [
+  'To see which settings differ, if gdf deployed the stacks',
+  gdfCommand('deploy', [], { dryRun: true }),
+];
 
 const listManualSteps = (cluster: TypedCluster & { readonly status?: string }, now: Date): readonly Remedy[] => {
   const purpose = 'If you have verified that no client uses a cluster that gdf cannot check, delete it yourself';
