@@ -147,7 +147,7 @@ export const differences = {
   },
   OldClusterInUse: {
     summary: 'applications are still writing to a cluster that a restore has replaced',
-    action: 'Give those applications the host of the active cluster, or stop them.',
+    action: 'Decide which cluster to keep.',
     dataLossFollowUp:
       'Unless you have moved the clients back to that cluster, notify the data owners: the writes that it received after the cutover were not copied.',
     causes: 'nothing',

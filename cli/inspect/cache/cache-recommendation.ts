@@ -50,7 +50,7 @@ export const recommendCacheAction = (cacheState: CacheState, flags: string): Rec
   // A cluster may accept writes for several minutes after its deletion has started.
   const activeCluster = cacheState.sourceDatastore === undefined ? findCurrentCluster(cacheState) : undefined;
   if (activeCluster && findClusterView(cacheState, activeCluster)?.status === 'deleting') {
-    const command = advice`To choose one: ${gdfCommand('backups', name)}`;
+    const command = advice`To list the backups: ${gdfCommand('backups', name)}`;
     return {
       steps: [{ action: 'check', severity: 'loss', text: adviseOnDeletion(cacheState, activeCluster), command }],
     };
@@ -194,7 +194,7 @@ const describeCommand = (
     case 'AwaitRun':
       return advice`${run ? formatRunningRestore(run) : ''} To view it: ${formatCommand('history')}`;
     case 'ChooseBackup':
-      return advice`To choose one: ${formatCommand('backups')}`;
+      return advice`To list the backups: ${formatCommand('backups')}`;
     case 'RestoreInPlace':
       return advice`For the steps: ${formatRestore({ region: inUse.region, dryRun: true })}`;
     case 'ReadRefuge':
