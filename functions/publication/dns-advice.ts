@@ -1,5 +1,8 @@
 import type { DnsClients, DnsName } from '../contract/dns-clients.ts';
-import { isDnsNameStale } from './dns-clients.ts';
+
+/** Whether the clients that use a name do not reach the primary, and no fix has just been applied. */
+export const isDnsNameStale = (name: DnsName | undefined): boolean =>
+  name !== undefined && name.state !== 'right' && name.state !== 'following';
 
 /** Whether any DNS clients do not reach the primary. */
 export const hasStaleDnsClients = (dns: DnsClients | undefined): dns is DnsClients =>

@@ -9,6 +9,7 @@ import { normalizeHost } from '../shared/host.ts';
 import { getHighestTrustedParameter } from '../state/edited-parameter.ts';
 import type { Observation } from '../state/observation.ts';
 import { getTargetHost } from '../state/published-parameter.ts';
+import { isDnsNameStale } from './dns-advice.ts';
 
 type WithDns = Pick<Datastore, 'dns'>;
 
@@ -91,10 +92,6 @@ export const getDnsClientsAfterPass = (
     changes.flag === 'raised' || (resolvesViaRecord && updatedRecord !== undefined && !isDnsNameStale(updatedRecord));
   return { endpoint, record: updatedRecord, takeover: takeover && willUpdate ? markFollowing(takeover) : takeover };
 };
-
-/** Whether the clients that use a name do not reach the primary, and no fix has just been applied. */
-export const isDnsNameStale = (name: DnsName | undefined): boolean =>
-  name !== undefined && name.state !== 'right' && name.state !== 'following';
 
 const markFollowing = (name: DnsName): DnsName => (name.state === 'right' ? name : { ...name, state: 'following' });
 

@@ -11,8 +11,8 @@ import { minuteMs } from '../shared/time.ts';
 import { acceptsWrites, isConfirmed } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
 import { getLocalParameter, listEndpointHosts } from '../state/published-parameter.ts';
+import { isDnsNameStale } from './dns-advice.ts';
 import { isDnsOutOfSync } from './dns-change.ts';
-import { isDnsNameStale } from './dns-clients.ts';
 
 /*
  * While the takeover flag is raised, Route 53 points the `dns.takeover` name to the takeover Region, regardless of the
