@@ -314,8 +314,8 @@ export const differences = {
     summary: 'an ECS service may have no running tasks that can reach its caches',
     action:
       'Run the service in the Region of its caches, or move them back. If a Region with running tasks is connected to that Region, set reachesOthers instead.',
-    // A planned move includes scaling the standby service up. The problem is paged on the eleventh consecutive pass.
-    afterMs: 9.5 * minuteMs,
+    // A planned move may scale the standby service up right after the cutover.
+    afterMs: transientMs,
     causes: 'nothing',
   },
   /** Any error without an entry of its own. The page shows the error's name. */

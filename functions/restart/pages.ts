@@ -19,11 +19,11 @@ import {
   withoutRegion,
 } from '../problems/problem.ts';
 import { withFullStop } from '../shared/sentence.ts';
-import { hourMs } from '../shared/time.ts';
+import { hourMs, minuteMs } from '../shared/time.ts';
 import { getRecordedHost, listServiceCaches } from './changes.ts';
 import { formatServiceState, getServiceState } from './service-state.ts';
 import { isSplitFinding } from './split-caches.ts';
-import { describeStrandedService, type StrandedService } from './stranded-services.ts';
+import { describeStrandedService, isStartingTasks, type StrandedService } from './stranded-services.ts';
 
 /** The pages about the ECS services of one datastore or cache in one Region. */
 
@@ -91,6 +91,9 @@ interface StrandedContext {
   readonly gameDays: readonly string[];
 }
 
+/** A service whose tasks are starting is paged on the eleventh consecutive pass. */
+const taskStartMs = 9.5 * minuteMs;
+
 /** One problem covers all the stranded services with the same first cache. */
 export const buildStrandedProblems = (
   stranded: readonly StrandedService[],
@@ -104,6 +107,7 @@ export const buildStrandedProblems = (
       commands: listStrandedCommands(config, group),
       // A stuck restart in this Region has its own incident.
       isMuted: group.every((item) => record.services[formatServiceName(item.service)]?.restart?.stuck !== undefined),
+      ...(group.every(isStartingTasks) && { afterMs: taskStartMs }),
       // A game day fails back on its own, but its soak may last for days.
       ...(group.every((item) => item.service.caches.some((name) => gameDays.includes(name))) && { afterMs: hourMs }),
     })),

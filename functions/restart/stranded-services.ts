@@ -86,6 +86,10 @@ export const findStrandedService = (
     : { service, to, counterparts };
 };
 
+/** Whether ECS is starting tasks that will reach the caches. Otherwise the service will not recover on its own. */
+export const isStartingTasks = ({ counterparts }: StrandedService): boolean =>
+  counterparts.some(({ hasPath, tasks }) => hasPath && tasks === 'starting');
+
 /** The same service may have another name in another Region. It then shares a cache, and has no namesake here. */
 export const listCounterparts = (config: Config, service: RegionalService): readonly RegionalService[] => {
   const localNames = listServicesInRegion(config, service.region).map(formatServiceName);

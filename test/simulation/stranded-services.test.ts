@@ -26,6 +26,22 @@ test('a switchover to a standby without tasks opens one incident, which is resol
     expect(incidents[0]?.text).toContain(`--region ${away} --cluster production --service web --desired-count 1`);
   }));
 
+test.each<[string, (stage: Stage) => Promise<unknown>]>([
+  ['a switchover', ({ people }) => people.start(away, { mode: 'switchover' })],
+  ['a promotion in the ElastiCache console', ({ people }) => people.promote(away)],
+])('%s to a standby that is scaled to zero opens an incident within four minutes', (_, move) =>
+  told(setting, async (stage) => {
+    scaleService(stage, away, 0);
+    await stage.advance(3 * minuteMs);
+    const incidents = await collectIncidents(stage, async () => {
+      await move(stage);
+      await untilPublished(stage, away, 10 * minuteMs);
+      await stage.advance(4 * minuteMs);
+    });
+    expect(summarise(incidents)).toEqual([[key('sessions'), false]]);
+  }),
+);
+
 test('after gdf move, one incident covers all caches, and gdf status fails until they move back', () =>
   told({ ...setting, shape: 'application' }, async (stage, gdf) => {
     shortenDelays(stage);

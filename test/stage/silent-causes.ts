@@ -49,4 +49,4 @@ const switchOverAndScaleUp =
 
 export const moveToIdleStandby = switchOverAndScaleUp(20);
 
-export const plannedMove = switchOverAndScaleUp(5);
+export const plannedMove = switchOverAndScaleUp(1);

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Config } from '../../../functions/contract/config.ts';
 import type { ServiceRecord } from '../../../functions/contract/restarts.ts';
+import { getPagingDelay } from '../../../functions/problems/problem.ts';
 import { buildServiceProblemPage, buildStrandedProblems } from '../../../functions/restart/pages.ts';
 import {
   findStrandedService,
@@ -90,6 +91,17 @@ test.each<[string, Parameters<typeof moved>[0]]>([
   ['it is stopped long after the move', { seconds: 9000 }],
 ])('a service is not stranded if %s', (_, difference) => {
   expect(moved(difference).problems).toEqual([]);
+});
+
+test.each<[string, Parameters<typeof moved>[0], number]>([
+  ['it is scaled to zero', {}, 90],
+  ['it is not listed there', { inWest: {} }, 90],
+  ['its tasks are starting', { inWest: { web: starting } }, 570],
+  ['its tasks are starting in a peered Region', { isPeered: true, inEast: { web: starting } }, 570],
+  ['its tasks are starting in a Region without a path', { inEast: { web: starting } }, 90],
+  ['only another service is starting', { inWest: { web: idle, jobs: starting } }, 90],
+])('the page waits only for tasks that can help: %s', (_, difference, seconds) => {
+  expect(moved(difference).problems.map(getPagingDelay)).toEqual([seconds * 1000]);
 });
 
 test('a game day delays the page, and a stuck restart in the same Region replaces it', () => {
