@@ -20,6 +20,7 @@ export const buildFactsFromAvailability = (availability: Availability, separated
   isContested: false,
   unpublished: undefined,
   regionsAwaitingApproval: [],
+  declinedTarget: undefined,
   activity: undefined,
   problem: undefined,
   paused: undefined,

@@ -40,6 +40,7 @@ export const buildFactsFromEvidence = (evidence: Evidence, context?: ReconcileCo
     activity: hasNoSecondary ? undefined : getActivity(evidence, refusal),
     // Approval requests, problems and the automation switch are paged separately.
     regionsAwaitingApproval: [],
+    declinedTarget: undefined,
     problem: undefined,
     paused: undefined,
     caveat: undefined,

@@ -45,6 +45,8 @@ export interface Facts {
 
   /** The Regions in which a run is waiting for approval. */
   readonly regionsAwaitingApproval: readonly Region[];
+  /** The Region to which an operator has declined to fail over during this outage. */
+  readonly declinedTarget: Region | undefined;
   readonly activity: Activity | undefined;
 
   /** The most important open problem. */

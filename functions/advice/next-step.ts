@@ -131,7 +131,12 @@ const adviseOnOutage = (facts: Facts): Step => {
   if (region && standby?.precededBy) return { code: 'DeferTo', region, preferred: standby.precededBy };
   if (activity?.kind === 'change' && activity.ageMs < typicalModificationMs) return { code: 'AwaitChange' };
   if (facts.isContested) return { code: 'FindPrimary' };
-  if (region) return { code: isOutageConfirmed ? 'FailOver' : 'FailOverIfLost', region };
+  if (region)
+    return {
+      code: isOutageConfirmed ? 'FailOver' : 'FailOverIfLost',
+      region,
+      isDeclined: region === facts.declinedTarget,
+    };
   if (!isOutageConfirmed || primary === undefined) return adviseInvestigation(facts);
   if (otherRegions === undefined) return { code: 'RepairPrimary', region: primary };
   return { code: otherRegions === 'none' ? 'RepairOnlyCluster' : 'RepairUnlessCutOff', region: primary };

@@ -55,9 +55,14 @@ const stepTexts: { readonly [Code in ActionableStepCode]: (step: Step<Code>) => 
     `If this persists for three minutes, manually point the clients that read the parameter in ${misdirectedRegions.join(' and ')} to the primary.`,
   PointDnsClients: ({ dns }) => getStaleDnsAction(dns),
 
-  FailOver: ({ region }) => `Decide whether to fail over to ${region}.`,
-  FailOverIfLost: ({ region }) =>
-    `First find out whether clients can write. If they cannot, decide whether to fail over to ${region}.`,
+  FailOver: ({ region, isDeclined }) =>
+    isDeclined
+      ? `A failover to ${region} was declined. Reconsider that if you cannot wait for the primary to recover.`
+      : `Decide whether to fail over to ${region}.`,
+  FailOverIfLost: ({ region, isDeclined }) =>
+    isDeclined
+      ? `A failover to ${region} was declined. Reconsider that if clients cannot write.`
+      : `First find out whether clients can write. If they cannot, decide whether to fail over to ${region}.`,
   DeferTo: ({ region, preferred }) =>
     `First check for a page from ${preferred}, the preferred standby. Fail over to ${region} only if ${preferred} cannot take over.`,
   CheckSeparated: ({ region }) =>

@@ -31,8 +31,8 @@ export interface StepArguments {
   PointClients: { readonly misdirectedRegions: readonly Region[] };
   PointDnsClients: { readonly dns: DnsClients };
 
-  FailOver: WithRegion;
-  FailOverIfLost: WithRegion;
+  FailOver: WithRegion & { readonly isDeclined: boolean };
+  FailOverIfLost: WithRegion & { readonly isDeclined: boolean };
   DeferTo: WithRegion & { readonly preferred: Region };
   CheckSeparated: WithRegion;
   AskClients: object;

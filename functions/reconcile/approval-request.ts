@@ -1,5 +1,5 @@
 import type { ApprovalRequest } from '../contract/approval.ts';
-import type { Incident } from '../contract/journal.ts';
+import type { Incident, Outage } from '../contract/journal.ts';
 import { isOpenRequest } from '../decision/approval.ts';
 import { isApprovalObsolete } from '../state/lock.ts';
 import { stableRecoveryMs } from './outage-ended.ts';
@@ -31,6 +31,12 @@ export const getPendingApproval = (incident: Incident, now: number): ApprovalReq
     ? approval
     : undefined;
 };
+
+/** Returns when a failover to this Region was declined during this outage. */
+export const findFailoverDeclineTime = (request: ApprovalRequest | undefined, { since }: Outage): string | undefined =>
+  request?.asked.action === 'promote' && request.declinedAt !== undefined && request.declinedAt >= since
+    ? request.declinedAt
+    : undefined;
 
 /**
  * Used by pages and by `gdf`, which also reads Regions on release 0.2.0. In those Regions, only the end-of-outage page

@@ -21,7 +21,7 @@ import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { getHighestEpochParameter } from '../state/published-parameter.ts';
 import { areAllResponding, describeAgreedMismatch, isLocalStandalone } from '../state/roles.ts';
-import { getPendingApproval } from './approval-request.ts';
+import { findFailoverDeclineTime, getPendingApproval } from './approval-request.ts';
 import type { AppliedPass, CurrentOutage, DuePage } from './pass.ts';
 import { findSuccessorToPage } from './replaced.ts';
 import { isFreshStart } from './retrigger.ts';
@@ -201,7 +201,7 @@ const buildOutagePage = (
     ...facts,
     decision,
     evidence: { ...evidence, ...getPreferredUnreachability(observation, evidence) },
-    declinedAt: approval?.declinedAt,
+    declinedAt: findFailoverDeclineTime(approval, outage),
     extraObservations: getExtraObservations(observation, pass.assessment, pass.causes.blockers),
   });
   return {

@@ -501,7 +501,7 @@ test.each([
 ])('gdf status shows a request that was declined %s only while it is relevant', (_, declined, served, isShown) => {
   const before = (seconds: number) => new Date(now - seconds * 1000).toISOString();
   const outage = { since: before(300), servedSince: served && before(served), told: [{ topic: 't', at: before(99) }] };
-  const incident = answered({ outage, approval: { declinedAt: before(declined) } });
+  const incident = answered({ outage, approval: { asked: { action: 'promote' }, declinedAt: before(declined) } });
   const regions = [reportOf(east), { ...reportOf(west), incident } as RegionStatus];
   expect(shown({ regions }).includes('declined in us-west-2 at')).toBe(isShown);
 });

@@ -155,7 +155,10 @@ const listRegionNotes = (regionState: RegionStatus, status: Status): readonly No
       ...toWarningNote(`The parameter in ${region} is ${parameterProblem}.`),
       causes: [toGroupCode({ kind: 'parameter', name: region })],
     },
-    findDeclineTime(regionState, status) !== undefined && toWarningNote(`The failover to ${region} was declined.`),
+    findDeclineTime(regionState, status) !== undefined && {
+      ...toWarningNote(`The failover to ${region} was declined.`),
+      causes: ['FailOver', 'FailOverIfLost'],
+    },
     isUnread && buildUnreadNote(region, listRegionReads(regionState)),
   ];
   return notes.flatMap((note) => note || []);

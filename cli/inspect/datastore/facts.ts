@@ -5,7 +5,7 @@ import { getRecentCheck } from '../../../functions/health/probe-signals.ts';
 import { hasEnded } from '../../../functions/paging/outage-log.ts';
 import { isCheckOverdue } from '../../../functions/problems/active-alerts.ts';
 import { isBlocking } from '../../../functions/problems/problem.ts';
-import { getPendingApproval } from '../../../functions/reconcile/approval-request.ts';
+import { findFailoverDeclineTime, getPendingApproval } from '../../../functions/reconcile/approval-request.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { isAuthError } from '../../../functions/shared/redis-errors.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
@@ -55,6 +55,7 @@ export const collectStatusFacts = (status: Status): Facts => {
       regions,
       ({ incident }) => incident.outcome === 'answered' && getPendingApproval(incident.value, now),
     ),
+    declinedTarget: filterRegions(regions, wasFailoverDeclined).find((region) => region === standby?.region),
     activity: findActivity(status),
     problem: listPagedProblems(regions)[0],
     paused: filterRegions(regions, isPaused)[0],
@@ -83,6 +84,11 @@ const isTakeoverConfirmed = (regions: readonly RegionStatus[], primaries: readon
 
 const filterRegions = (regions: readonly RegionStatus[], predicate: (regionState: RegionStatus) => unknown): Region[] =>
   regions.filter(predicate).map(({ region }) => region);
+
+const wasFailoverDeclined = ({ incident }: RegionStatus): boolean => {
+  const { approval, outage } = { ...valueOrUndefined(incident) };
+  return outage !== undefined && !outage.servedSince && findFailoverDeclineTime(approval, outage) !== undefined;
+};
 
 const findActivity = (status: Status): Activity | undefined => {
   const { regions, readAt } = status;

@@ -41,7 +41,8 @@ export const getAdviceAfterStop = (
   const baseFacts = isCurrent
     ? buildFactsFromEvidence({ ...evidence, trigger: run.trigger }, { availability, extraObservations: undefined })
     : buildFactsFromAvailability(availability, undefined);
-  const facts = { ...baseFacts, stopped: stoppedRun };
+  const declinedTarget = outcome.heldBy === 'ApprovalDeclined' ? outcome.region : undefined;
+  const facts = { ...baseFacts, declinedTarget, stopped: stoppedRun };
   const step = getNextStep(facts);
   return { step, requests: listSuggestedRuns(outcome, { step, facts, evidence }) };
 };

@@ -34,7 +34,7 @@ interface UnavailableFacts extends OutageFacts {
   readonly availability: Availability;
   readonly decision: Decision;
   readonly evidence: Evidence;
-  /** When the last approval request was declined. */
+  /** When a failover to this Region was declined during this outage. */
   readonly declinedAt?: string | undefined;
   readonly extraObservations: ExtraObservations;
 }
@@ -47,7 +47,10 @@ export const buildUnavailablePage = (facts: UnavailableFacts): Page => {
   const { datastore, region, outage, availability, decision, evidence, declinedAt, extraObservations } = facts;
   const { unread: readFailure } = extraObservations;
   const isPrimary = evidence.roles.here === 'PRIMARY';
-  const adviceFacts = buildFactsFromEvidence(evidence, { availability, extraObservations });
+  const adviceFacts = {
+    ...buildFactsFromEvidence(evidence, { availability, extraObservations }),
+    declinedTarget: declinedAt === undefined ? undefined : region,
+  };
   const step = getNextStep(adviceFacts);
   const blockers = decision.objections.filter(({ guard }) => isAssessed(guard, evidence));
   // A run may request approval even though confirmations are missing. In that case, this guard is not the reason for
@@ -74,7 +77,7 @@ export const buildUnavailablePage = (facts: UnavailableFacts): Page => {
       ...(isPrimary
         ? [...listRepairAlternative(step, facts), ...listRepairWarnings(step, region)]
         : formatFailoverImpact(evidence)),
-      ...(isBlocked ? [] : [explainInaction(outage, declinedAt)]),
+      ...(isBlocked ? [] : [explainInaction(declinedAt)]),
       ...blockers.map(formatGuardViolation),
     ],
     details: formatReconcileEvidence(evidence),
@@ -140,8 +143,8 @@ const listRepairWarnings = ({ code }: Step, region: Region): string[] => {
 };
 
 /** Explains why no Region was promoted even though `Reconcile` finds no blocking guard. */
-const explainInaction = (outage: string, declinedAt: string | undefined): Advice =>
-  declinedAt !== undefined && declinedAt >= outage
+const explainInaction = (declinedAt: string | undefined): Advice =>
+  declinedAt !== undefined
     ? `The failover was declined at ${formatTime(declinedAt)}. You will be asked again later.`
     : advice`The last run did not fail over. Run \`${gdf('history')}\` to see why.`;
 

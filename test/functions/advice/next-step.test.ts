@@ -50,6 +50,20 @@ test.each([true, false])('advice on rejected credentials says whether a failover
   expect(printed(describeStepIfAny(step) ?? '').includes('A failover to us-west-2 would currently be')).toBe(isDown);
 });
 
+test.each([
+  ['unserved', west, /^A failover to us-west-2 was declined\. Reconsider that if you cannot wait/],
+  ['unknown', west, /^A failover to us-west-2 was declined\. Reconsider that if clients cannot write/],
+  ['unserved', third, /^Decide whether to fail over to us-west-2/],
+] as const)('if clients are %s and a failover to %s was declined, the advice is %s', (state, declinedTarget, text) => {
+  const step = getNextStep({
+    ...buildFactsFromAvailability({ state, detail: 'd' }, undefined),
+    isPrimaryUnresponsive: true,
+    standby: { region: west, isDown: false, precededBy: undefined },
+    declinedTarget,
+  });
+  expect(printed(describeStepIfAny(step) ?? '')).toMatch(text);
+});
+
 test('a page, a stopped run, gdf status and gdf ready agree on the verdict and the next step', () =>
   always(worlds, (world) => {
     const { evidence, beside: extraObservations, availability, status } = observeWorld(world);
@@ -168,6 +182,7 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
   separated: seldom(west),
   successor: seldom(west),
   detachingRegion: seldom(west),
+  declinedTarget: seldom(west),
   isAuthRejected: rarely,
   isContested: rarely,
   unpublished: seldom(west),

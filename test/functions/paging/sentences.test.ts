@@ -189,7 +189,8 @@ test.each<Row>([
   ['it has taken ten minutes', down(changing(ago(600))), { action: 'Contact AWS Support' }],
   ['another change is in progress', down(changing()), { subject: /change in progress$/ }],
   ['people declined', down({}, { declinedAt: instant(now) }), { has: 'The failover was declined at 12:00:00' }],
-  ['they declined in an earlier outage', down({}, { declinedAt: instant(ago(121)) }), { lacks: 'declined' }],
+  ['they have already decided', down({}, { declinedAt: instant(now) }), { lacks: 'ecide whether' }],
+  ['nobody has declined', down({}), { lacks: 'declined' }],
   ['another Region comes first', down({ preferred: outside }), { action: `First check for a page from ${outside}` }],
   [
     'our credentials are rejected',

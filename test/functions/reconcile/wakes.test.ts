@@ -315,6 +315,14 @@ test.each<[isQuiet: boolean, what: string, AppliedPass, fewerWakes: boolean]>([
 });
 
 test.each([
+  [true, 'during this outage', declinedAt(3600)],
+  [false, 'in an earlier outage', declinedAt(5001)],
+])('the hourly page says that the failover was declined: %s, if that was %s', (expected, _, pass) => {
+  const due = planOngoingOutagePage(pass, { outage: afterHours('APPROVE'), now });
+  expect(typeof due !== 'string' && printed(due.page.action).includes('was declined')).toBe(expected);
+});
+
+test.each([
   ['AutomationOff', /^AutomationOff in us-east-1: Turn automation back on/],
   ['NotRedundant', /^$/],
 ])('a Region that does not follow has the problem %s, so the advice is %s', (reason, todo) => {
