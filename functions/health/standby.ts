@@ -1,6 +1,5 @@
 import type { Region } from '../contract/region.ts';
 import { findTimeout, withTimeoutCause } from '../shared/cache-timeout.ts';
-import { valueOrUndefined } from '../shared/call-result.ts';
 import { dayMs } from '../shared/time.ts';
 import { describeLocalAuthFailure } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
@@ -37,14 +36,16 @@ export const findNoStandbyReason = (observation: Observation): string | undefine
 };
 
 /**
- * Returns the reason why this secondary Region's cache cannot be read. Undefined if it can be read, or if no read was
- * attempted.
+ * Returns the reason why this secondary Region's cache cannot be read. Undefined if it can be read, or if its address
+ * is unknown.
  */
 export const findStandbyDownReason = ({
   localRegion,
   touchResult,
 }: Pick<Observation, 'localRegion' | 'touchResult'>): string | undefined => {
-  const local = valueOrUndefined(touchResult)?.local;
+  if (touchResult.outcome !== 'answered')
+    return `the cache in ${localRegion} could not be checked: ${touchResult.detail}`;
+  const { local } = touchResult.value;
   if (local === undefined) return undefined;
   if (local.reach === 'unreachable')
     return withTimeoutCause(

@@ -37,7 +37,7 @@ export const planRecoveryPage = (
   if (availability.state === 'unserved') return 'NotAllServed';
   if (problems.some((entry) => mustPrecedeAllClear(entry) && !getLastPagedAt(pass.state, getAlertName(entry))))
     return 'ProblemComesFirst';
-  // This Region's own checks are still being rejected, so the outage's incident stays open until another replaces it.
+  // This Region's own checks are still failing, so the outage's incident stays open until another replaces it.
   if (findPrimaryToQuery(pass) && !getLastPagedAt(pass.state, 'StandbyDown')) return 'ProblemComesFirst';
   const remainingProblems = listRemainingProblems(pass);
   // A difference that prevents this Region's parameter from being corrected may last a long time, and has already been

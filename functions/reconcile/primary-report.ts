@@ -4,15 +4,14 @@ import type { PassAssessment } from '../health/assess-observation.ts';
 import { evaluateAvailability } from '../health/availability.ts';
 import { getSignalsFromObservation } from '../health/signals.ts';
 import { determineSituation } from '../health/situation.ts';
-import { valueOrUndefined } from '../shared/call-result.ts';
 import { isAuthError } from '../shared/redis-errors.ts';
 import { formatDuration } from '../shared/time.ts';
 import { describeLocalAuthFailure } from '../state/local-region.ts';
 import type { PlanInput } from './action.ts';
 
 /*
- * A standby with a stale secret can neither read its own cache nor write to the primary, so it cannot tell a healthy
- * primary from an outage. The primary Region has its own secret, and can report its last test write.
+ * A standby whose secret is stale or unreadable, or whose `TouchCache` fails, can neither read its own cache nor write
+ * to the primary, so it cannot tell a healthy primary from an outage. The primary Region can report its last test write.
  *
  * Invariant: that report only affects pages. It never changes the evidence, which is all that `decide` reads.
  */
@@ -20,18 +19,20 @@ import type { PlanInput } from './action.ts';
 type AssessedPass = Pick<PlanInput, 'observation' | 'assessment'>;
 
 /**
- * Returns the primary Region if rejected credentials are the only sign of an outage. The primary must have rejected
- * them in this pass, so that one that has stopped responding is never excused by an earlier write.
+ * Returns the primary Region if this Region's inability to check is the only sign of an outage. If a test write was
+ * sent, the primary must have rejected its credentials, so that a failed write is never excused by an earlier one.
  */
 export const findPrimaryToQuery = ({ observation, assessment: { evidence } }: AssessedPass): Region | undefined => {
   const { touchResult } = observation;
-  const isLockedOut =
-    describeLocalAuthFailure(touchResult) !== undefined && isAuthError(valueOrUndefined(touchResult)?.remote?.refusal);
+  const cannotCheck =
+    touchResult.outcome !== 'answered' ||
+    (describeLocalAuthFailure(touchResult) !== undefined && isAuthError(touchResult.value.remote?.refusal));
   // Only a standby pages `StandbyDown` in place of the outage.
-  if (!isLockedOut || evidence.roles.here !== 'SECONDARY' || evidence.separated !== undefined) return undefined;
-  // There is no write signal if the roles or the parameters disagree about the primary.
-  const { write, data } = getSignalsFromObservation(observation, evidence);
-  return write?.outcome === 'inconclusive' && data?.verdict !== 'stopped' ? evidence.roles.primary : undefined;
+  if (!cannotCheck || evidence.roles.here !== 'SECONDARY' || evidence.separated !== undefined) return undefined;
+  // `testWriteReason` is set if the roles or the parameters disagree about the primary.
+  const { write, data, testWriteReason } = getSignalsFromObservation(observation, evidence);
+  const isInconclusive = write ? write.outcome === 'inconclusive' : testWriteReason === undefined;
+  return isInconclusive && data?.verdict !== 'stopped' ? evidence.roles.primary : undefined;
 };
 
 /** Counts a recent write in the primary Region as a delegated test write, which a client alarm still contradicts. */

@@ -250,7 +250,7 @@ const listReadinessProblems = ({ readiness: { blockers }, observation, assessmen
       // An unreadable shard does not indicate a resync. Page for it before the alarm for failing cache reads fires.
       ...(reason === 'ShardNotReplicated' &&
         findProbeFailureReason('SECONDARY', observation.touchResult) && { afterMs: transientMs }),
-      // A standby whose credentials are rejected does not repeat its checks, so the finding may be out of date.
+      // A standby that cannot read its cache does not repeat its checks, so the finding may be out of date.
       ...(findPrimaryToQuery({ observation, assessment }) && { isMuted: true }),
     }));
 

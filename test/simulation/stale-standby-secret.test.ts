@@ -70,6 +70,44 @@ test.each<[string, (stage: Stage) => unknown]>([
   }),
 );
 
+const denySecret = ({ faults }: Stage) => faults.add({ service: 'secretsmanager', region: away }, { kind: 'deny' });
+
+test.each<[string, RegExp, (stage: Stage) => () => void]>([
+  ['may not read its secret', /secretsmanager:GetSecretValue/, denySecret],
+  [
+    'has a secret without a password',
+    /secret:\S+: expected/,
+    (stage) => {
+      stage.people.putSecret(away, '{}');
+      return () => storePassword(stage, away);
+    },
+  ],
+])('a standby that %s pages StandbyDown with the cause, and no outage', (_, cause, harm) =>
+  told(setting, async (stage, gdf) => {
+    const incidents = await collectIncidents(stage, async () => {
+      const repair = harm(stage);
+      await stage.advance(12 * minuteMs);
+      expect((await gdf('gdf status')).text).not.toContain('outage');
+      repair();
+      await stage.advance(5 * minuteMs);
+    });
+    expect(summarise(incidents)).toEqual([`${away} StandbyDown resolved`]);
+    expect(findPage(stage, /StandbyDown/)).toMatch(cause);
+  }),
+);
+
+test.each<[string, (stage: Stage) => unknown]>([
+  ['its cache fails', ({ caches }) => caches.kill(home)],
+  ['its Region is lost', ({ network }) => network.blackout(home)],
+])('a standby that cannot read its secret pages an outage of the primary if %s', (_, harm) =>
+  told(setting, async (stage) => {
+    denySecret(stage);
+    await stage.advance(12 * minuteMs);
+    harm(stage);
+    expect(summarise(await collectIncidents(stage, () => stage.advance(6 * minuteMs)))).toContain(`${away} HELD open`);
+  }),
+);
+
 test("if only the primary Region's secret is corrected, the end of the outage says that StandbyDown remains", () =>
   told(setting, async (stage) => {
     await rotate(stage, []);

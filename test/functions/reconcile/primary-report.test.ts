@@ -9,7 +9,15 @@ import { listReadinessWarnings } from '../../../functions/reconcile/problems.ts'
 import type { Observation } from '../../../functions/state/observation.ts';
 import { passOver } from '../../support/pass.ts';
 import { aProblem } from '../../support/problem.ts';
-import { answered, primaryLost, probeMemory, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
+import {
+  answered,
+  failed,
+  primaryLost,
+  probeMemory,
+  recordOf,
+  shardLook,
+  touchAnswer,
+} from '../../support/readings.ts';
 import { ago, east, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
 import { memory } from '../../support/standing.ts';
 
@@ -40,6 +48,8 @@ const partlyReadable: Partial<TouchResponse> = {
   local: { reach: 'alive', shards: [shardLook({ refusal: 'NOPERM' })] },
 };
 
+const unchecked = { touchResult: failed('unknown') };
+
 const reported = (pass: AppliedPass, ageMs: number | undefined): AppliedPass => ({
   ...pass,
   assessment: withPrimaryReport(pass, { primary: east, ageMs }),
@@ -47,6 +57,12 @@ const reported = (pass: AppliedPass, ageMs: number | undefined): AppliedPass => 
 
 test.each<[string | undefined, string, AppliedPass]>([
   [east, 'both caches reject the credentials', lockedOut()],
+  [east, 'it could not check either cache', lockedOut({}, unchecked)],
+  [
+    undefined,
+    'it could not check, and the parameters point elsewhere',
+    lockedOut({}, { ...unchecked, published: inBoth(recordOf('eu-central-1', 2)) }),
+  ],
   [undefined, 'its own cache accepts them', lockedOut({ local: touchAnswer().local })],
   [undefined, 'the primary does not respond', lockedOut({ remote: touchAnswer().remote })],
   [undefined, 'the primary is full', lockedOut({ remote: { reach: 'alive', wrote: false, refusal: 'OOM' } })],
