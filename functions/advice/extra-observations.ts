@@ -4,11 +4,14 @@ import type { PassAssessment } from '../health/assess-observation.ts';
 import { isIsolated } from '../health/standby.ts';
 import { describeLocalAuthFailure, findUntestedReason } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
+import { isDatastoreDeleted } from './deleted-datastore.ts';
 import type { Standby } from './facts.ts';
 import { findRespondingStandby, isFailedPrimary } from './responding-standby.ts';
 
 /** Observations by `Reconcile` that are not part of the evidence. */
 export interface ExtraObservations {
+  /** Neither the Global Datastore nor this Region's cluster exists. */
+  readonly isDeleted: boolean;
   /** No other Region responds. Either they are down, or this Region is isolated and another Region may take over. */
   readonly isAlone: boolean;
   /** The preferred standby Region is unreachable from this Region. Advice does not need a witness to confirm that. */
@@ -33,6 +36,7 @@ export const getExtraObservations = (
   const isUnreachable = (region: Region | undefined): boolean =>
     region !== undefined && observation.groups.get(region)?.outcome === 'dark';
   return {
+    isDeleted: isDatastoreDeleted([...observation.groups.values()], [observation.member]),
     isAlone: isIsolated(observation),
     isPreferredStandbyUnreachable: isUnreachable(preferred),
     isAuthRejected: roles.here === 'PRIMARY' && describeLocalAuthFailure(observation.touchResult) !== undefined,

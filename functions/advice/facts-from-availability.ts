@@ -8,6 +8,7 @@ import type { Facts } from './facts.ts';
  */
 export const buildFactsFromAvailability = (availability: Availability, separated: Region | undefined): Facts => ({
   availability,
+  isDeleted: false,
   primary: undefined,
   isPrimaryUnresponsive: false,
   isAuthRejected: false,

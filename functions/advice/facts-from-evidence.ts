@@ -25,6 +25,7 @@ export const buildFactsFromEvidence = (evidence: Evidence, context?: ReconcileCo
   const hasNoSecondary = change?.status === 'primary-only';
   return {
     availability: { ...availability, ...(refusal && { refusal }) },
+    isDeleted: extraObservations?.isDeleted === true,
     primary: roles.primary,
     isPrimaryUnresponsive: isPrimaryUnresponsive(evidence),
     isAuthRejected: extraObservations?.isAuthRejected || confirmations.some(({ code }) => code === 'LoginRefused'),

@@ -12,6 +12,8 @@ export interface Facts {
   /** Whether clients can write. */
   readonly availability: Availability;
 
+  /** ElastiCache cannot find the Global Datastore, or any cluster that the observer has read. */
+  readonly isDeleted: boolean;
   /** The primary Region, according to ElastiCache. */
   readonly primary: Region | undefined;
   /** A member Region has detected that the primary has stopped sending data or is not responding. */

@@ -80,6 +80,7 @@ const adviseOnApproval = ({
 };
 
 const adviseWhenUnavailable = (facts: Facts): Step =>
+  adviseWhenDeleted(facts) ??
   adviseOnActivity(facts) ??
   adviseWhenSeparated(facts) ??
   adviseOnWriteLoss(facts) ??
@@ -87,6 +88,9 @@ const adviseWhenUnavailable = (facts: Facts): Step =>
   adviseWhenLockedOut(facts) ??
   findFailoverAlternative(facts) ??
   adviseOnOutage(facts);
+
+const adviseWhenDeleted = ({ isDeleted }: Facts): Step | undefined =>
+  isDeleted ? { code: 'RemoveDatastore' } : undefined;
 
 const adviseOnActivity = ({ activity, availability }: Facts): Step | undefined => {
   if (activity?.kind === 'run') return { code: 'FollowRun', region: activity.region };

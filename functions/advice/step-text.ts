@@ -29,6 +29,8 @@ const stepTexts: { readonly [Code in ActionableStepCode]: (step: Step<Code>) => 
   LookAgain: ({ unreadable }) => `${new Intl.ListFormat('en-GB').format(unreadable)} could not be read from here.`,
   Deploy: () => advice`Deploy this datastore with the CDK or Terraform if you use them, or run: ${gdf('deploy')}`,
   AwaitPublication: () => 'After a first deployment, wait for Reconcile, which runs every minute.',
+  RemoveDatastore: () =>
+    'ElastiCache cannot find the Global Datastore. If you have retired it, remove it from failover.config.ts, deploy, and resolve its incidents yourself. If you have replaced it, correct the ids instead.',
 
   Answer: ({ region }) => `A run in ${region} is waiting for approval.`,
   AnswerThoughServed: ({ region }) =>

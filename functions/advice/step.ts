@@ -12,6 +12,7 @@ export interface StepArguments {
   LookAgain: { readonly unreadable: readonly string[] };
   Deploy: object;
   AwaitPublication: object;
+  RemoveDatastore: object;
 
   Answer: WithRegion;
   AnswerThoughServed: WithRegion;

@@ -1,5 +1,6 @@
 import type { Outage } from '../contract/journal.ts';
 import { repeatMs } from '../problems/active-alerts.ts';
+import { hourlyToDaily, isReminderDue } from '../problems/reminders.ts';
 import { getTimestampAgeMs, minuteMs } from '../shared/time.ts';
 import type { Topic } from './outage-log.ts';
 import { isEndTopic, isFailureTopic, listPagesSinceEnd } from './outage-log.ts';
@@ -13,6 +14,14 @@ export const isPageDue = (outage: Outage | undefined, topic: Topic, now: number)
   if (topic === 'over' && lastPage?.topic === 'follows') return false;
   if (!lastPage || getTopicKind(lastPage.topic) !== getTopicKind(topic)) return true;
   return getTimestampAgeMs(lastPage.at, now) >= (lastPage.topic === topic ? repeatMs : repeatChangedMs);
+};
+
+/** Whether the page about a deleted datastore is due. It will not recover, so its reminders back off. */
+export const isDeletionPageDue = (outage: Outage, topic: Topic, now: number): boolean => {
+  const lastPage = findLastOfKind(outage, topic);
+  return lastPage?.topic === topic
+    ? isReminderDue({ since: outage.since, pagedAt: lastPage.at, now }, hourlyToDaily)
+    : isPageDue(outage, topic, now);
 };
 
 /** Whether a failed run was paged too recently to be repeated, and the outage has not ended since. */

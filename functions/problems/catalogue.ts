@@ -179,9 +179,10 @@ export const differences = {
   NotAMember: {
     summary: 'the cluster in this Region is not in the configured Global Datastore',
     action:
-      'Correct the ids in failover.config.ts. If the cluster left its Global Datastore and clients should use it, publish it as separated.',
+      'Correct the ids in failover.config.ts. If the cluster left its Global Datastore and clients should use it, publish it as separated. If you have retired the datastore, remove it from failover.config.ts.',
     changed: 'A cluster that has left accepts writes, but does not replicate them to any other Region.',
     blocksFailover: true,
+    allowsWrites: true,
   },
   RunAtWork: {
     summary: 'a run is stuck and is blocking all other runs',

@@ -12,7 +12,7 @@ import { isGameDayPausing } from '../paging/lead/game-day.ts';
 import { buildApprovalReminderPage, buildGameDayPausePage } from '../paging/pages/outage.ts';
 import { buildProblemPage } from '../paging/pages/problem-pages.ts';
 import { buildUnavailablePage } from '../paging/pages/unavailable.ts';
-import { isEscalationDue, isPageDue, wasFailurePaged } from '../paging/repeat.ts';
+import { isDeletionPageDue, isEscalationDue, isPageDue, wasFailurePaged } from '../paging/repeat.ts';
 import { getEscalationTime } from '../paging/severity.ts';
 import type { SuppressionReason } from '../paging/suppression.ts';
 import { hadIncidentBefore } from '../problems/active-alerts.ts';
@@ -100,7 +100,8 @@ export const planOngoingOutagePage = (
   const isUnchanged =
     assessment.health.name === 'moving' || decision.action !== 'hold' || assessment.evidence.roles.here === 'unknown';
   if (duePage.page.kind === 'held' && isUnchanged && wasFailurePaged(outage, now)) return 'FailurePaged';
-  if (!isPageDue(outage, duePage.topic, now)) return 'AlreadyPaged';
+  const isDue = getExtraObservations(observation, assessment).isDeleted ? isDeletionPageDue : isPageDue;
+  if (!isDue(outage, duePage.topic, now)) return 'AlreadyPaged';
   const isQuiet =
     fewerWakes && duePage.page.kind === 'held' && isAwaitingNextRequest(observation, { decision, outage });
   return isQuiet ? { ...duePage, page: { ...duePage.page, opensIncident: false } } : duePage;

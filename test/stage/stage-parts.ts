@@ -110,6 +110,8 @@ export interface StageAlarms {
 export interface People {
   readonly promote: (region: string) => Promise<void>;
   readonly disassociate: (region: string) => Promise<void>;
+  /** Its primary cluster, in this Region, remains. */
+  readonly deleteGlobalDatastore: (region: string) => Promise<void>;
   readonly deleteCluster: (site: Site) => Promise<void>;
   /** Deletes the files of all backups and copies in a Region. */
   readonly deleteBackups: (region: string) => Promise<void>;

@@ -81,6 +81,7 @@ export const assessmentOf = (
 
 /** A `Reconcile` pass that has observed nothing other than its evidence. */
 export const nothingBeside: ExtraObservations = {
+  isDeleted: false,
   isAlone: false,
   isPreferredStandbyUnreachable: false,
   isAuthRejected: false,

@@ -1,3 +1,4 @@
+import { isDatastoreDeleted } from '../../../functions/advice/deleted-datastore.ts';
 import type { Activity, Facts, StatusCaveat } from '../../../functions/advice/facts.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { getLatestIntent, isPromotionCallPending } from '../../../functions/decision/promoted.ts';
@@ -38,6 +39,11 @@ export const collectStatusFacts = (status: Status): Facts => {
   const { standby, detachingRegion } = findStandby(status);
   return {
     availability: { ...availability, ...findMisroutedClients(status) },
+    // If a cluster cannot be read, its lag has the same error.
+    isDeleted: isDatastoreDeleted(
+      regions.map(({ group }) => group),
+      regions.map(({ lag }) => lag),
+    ),
     primary,
     isPrimaryUnresponsive: probes.some(({ badSince }) => badSince !== undefined),
     isAuthRejected: probes.some(({ failedWrite }) => isAuthError(failedWrite?.refusal)),

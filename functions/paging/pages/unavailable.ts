@@ -92,6 +92,7 @@ const sectionByCause: Partial<Record<StepCode, string>> = {
   FreeMemory: 'CacheFull',
   CloseConnections: 'CacheFull',
   CorrectLogin: 'PrimaryOutOfReach',
+  RemoveDatastore: 'NotAMember',
 };
 
 /** A Region that cannot determine its role may be the primary itself, so its promotion is not assessed. */

@@ -185,6 +185,7 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
   declinedTarget: seldom(west),
   isAuthRejected: rarely,
   isContested: rarely,
+  isDeleted: rarely,
   unpublished: seldom(west),
   regionsAwaitingApproval: seldomSome([west], [west, east]),
   activity: seldom<Facts['activity']>(

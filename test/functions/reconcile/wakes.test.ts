@@ -322,6 +322,33 @@ test.each([
   expect(typeof due !== 'string' && printed(due.page.action).includes('was declined')).toBe(expected);
 });
 
+const notFound = (kind: string) => ({ outcome: 'refused', detail: 'd', code: `${kind}NotFoundFault` }) as const;
+const noGroup = notFound('GlobalReplicationGroup');
+const deleted = (parts: Partial<Observation> = {}) =>
+  lost({ groups: new Map([east, west].map((it) => [it, noGroup])), member: notFound('ReplicationGroup'), ...parts });
+
+test.each([
+  [5, 'the datastore was deleted', deleted()],
+  [1, 'its cluster still exists', deleted({ member: answered(memberView(west, 'SECONDARY')) })],
+  [
+    1,
+    'one Region does not respond',
+    deleted({
+      groups: new Map([
+        [west, noGroup],
+        [east, failed('dark')],
+      ]),
+    }),
+  ],
+])('an outage that is paged after ten hours is next paged %d h later if %s', (hours, _, pass) => {
+  const outage = { ...down(), since: at(36_000) };
+  const first = planOngoingOutagePage(pass, { outage, now });
+  const told = typeof first === 'string' ? [] : [{ topic: first.topic, at: at(0) }];
+  const isDueAfter = (ms: number) =>
+    typeof planOngoingOutagePage(pass, { outage: { ...outage, told }, now: now + ms }) !== 'string';
+  expect([isDueAfter(hours * 3_600_000 - 1), isDueAfter(hours * 3_600_000)]).toEqual([false, true]);
+});
+
 test.each([
   ['AutomationOff', /^AutomationOff in us-east-1: Turn automation back on/],
   ['NotRedundant', /^$/],

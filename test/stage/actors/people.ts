@@ -64,6 +64,10 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
       const input = { GlobalReplicationGroupId: id, ReplicationGroupId, ReplicationGroupRegion: region };
       await ask(services.elasticache.service, 'DisassociateGlobalReplicationGroup', { region, input });
     },
+    deleteGlobalDatastore: async (region) => {
+      const input = { GlobalReplicationGroupId: id, RetainPrimaryReplicationGroup: true };
+      await ask(services.elasticache.service, 'DeleteGlobalReplicationGroup', { region, input });
+    },
     deleteCluster: async (site) => {
       const { region, id } = clustersIn(world, datastore).at(site);
       const [operation, member] = deletions[services.elasticache.cluster({ region, id })?.kind ?? 'group'];
