@@ -41,7 +41,7 @@ export const IncidentEntry = z.object({
     .object({
       subject: z.string(),
       /** Never the whole body, which may contain a task token. The reader policy can read the journal. */
-      firstParagraph: z.string(),
+      excerpt: z.string(),
       pagedAt: Instant,
       /** The deadline of an approval request. */
       expiresAt: Instant.optional(),

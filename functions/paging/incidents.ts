@@ -37,9 +37,9 @@ export const toDedupKey = (
   alert: string,
 ): string => `failover/${datastore}/${region}/${alert}`;
 
-export const parseDedupKey = (key: string): Readonly<Record<'datastore' | 'alert', string>> => {
-  const [, datastore, , ...alert] = key.split('/');
-  return { datastore: String(datastore), alert: alert.join('/') };
+export const parseDedupKey = (key: string): Readonly<Record<'datastore' | 'region' | 'alert', string>> => {
+  const [, datastore, region, ...alert] = key.split('/');
+  return { datastore: String(datastore), region: String(region), alert: alert.join('/') };
 };
 
 /** The key is unique per run, so that an incident left open by mistake cannot suppress the next run's page. */

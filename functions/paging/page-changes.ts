@@ -3,10 +3,8 @@ import type { Message } from '../contract/message.ts';
 import type { Page } from '../contract/page.ts';
 import { listConfiguredCaches } from '../contract/protected-caches.ts';
 import { Recovery } from '../contract/tracked-incidents.ts';
+import { buildExcerpt } from './pages/pager-only.ts';
 import { type IncidentChange, toResolution } from './route.ts';
-
-/** Every write is billed for the whole item. */
-const maxParagraphLength = 1000;
 
 interface RenderedPage {
   readonly page: Page;
@@ -34,7 +32,7 @@ export const listPageChanges = (
       : undefined;
   const trigger = {
     subject: message.subject,
-    firstParagraph: message.chat.body.split('\n\n', 1).join().slice(0, maxParagraphLength).toWellFormed(),
+    excerpt: buildExcerpt(page, message, config),
     pagedAt,
     expiresAt,
     ...(page.kind === 'emptied' && { isKeyLoss: true }),

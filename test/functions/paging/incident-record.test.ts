@@ -73,6 +73,28 @@ describe('a rejected message', () => {
     expect(region.entries.get(keyOf('APPROVE'))?.trigger).toBeUndefined();
   });
 
+  const resend = async (page: Page): Promise<string | undefined> => {
+    const { region, step, send, passes } = setUp();
+    await send(step, page, 'trigger');
+    await passes(1);
+    return region.incidents[0]?.message.body;
+  };
+
+  test('keeps the command that responds to an approval request', async () => {
+    expect(await resend(question)).toContain(`gdf approve sessions --region ${west}`);
+  });
+
+  test('keeps the facts that its advice refers to, as far as whole lines fit', async () => {
+    const facts = ['The cause.', 'x'.repeat(1000), 'A later fact.'];
+    const body = await resend({ ...alarm, action: 'Fix the cause below.', facts });
+    expect(body).toMatch(/Fix the cause below\.\n\nThe cause\.\n\nThis is the beginning/);
+    expect(body).not.toContain('gdf approve');
+  });
+
+  test('keeps the start of a first line that does not fit', async () => {
+    expect(await resend({ ...alarm, summary: 'x'.repeat(2000) })).toMatch(/^.{1000}\n\nThis is the beginning/);
+  });
+
   test('precedes the next trigger if it is a resolution, so that the next outage opens its own incident', async () => {
     const { region, monitor, send } = setUp();
     await send(monitor, alarm);
@@ -161,6 +183,19 @@ describe('a page that no topic accepts', () => {
     expect(await it.send(it[sender], page, 'trigger', 'email')).toBe('failed');
     await it.passes(5);
     expect(it.region.listOpen()).toEqual(open);
+  });
+
+  test.each([
+    ['sessions', 'ALARM', 'sessions in us-west-2: the outage'],
+    ['sessions', 'DIFFERENCE/StandbyAway (eu-west-1)', 'sessions in us-west-2: StandbyAway (eu-west-1)'],
+    ['_caches', 'ALARM/us-east-1', 'several caches in us-west-2: the outage'],
+  ] as const)('reopens the incident of %s, %s, with a readable subject', async (datastore, key, subject) => {
+    const { region, monitor, send, passes } = setUp();
+    await send(monitor, aPage({ datastore, opensKey: key }));
+    region.fate = ({ to }) => ({ ...(to === 'email' && { failure: 'rejected' }) });
+    await monitor.page(aPage({ datastore, resolvesKeys: [key] })).catch(() => {});
+    await passes(3);
+    expect(region.incidents.at(-1)?.message.subject).toBe(`ALARM: ${subject} may not be over`);
   });
 
   test('does not resolve the incident that it is a reminder of', async () => {
