@@ -184,9 +184,7 @@ test.each<[string, Partial<Status>, Partial<RegionalServiceState>, boolean]>([
 test('the services in an unmonitored Region take one line for all caches', () => {
   const stateIn = (region: string) => (region === west ? ({ state: 'unknown', detail: 'why' } as const) : {});
   const text = textOf(overviewOf({ datastores: ['a', 'b'].map((name) => withServices(name, stateIn)) }));
-  expect(text.match(/.*: why.*/g)).toEqual([
-    'Cannot confirm that the ECS services in us-west-2 have the current endpoint: why.',
-  ]);
+  expect(text.match(/.*: why.*/g)).toEqual(['ECS services in us-west-2: why.']);
 });
 
 test.each([

@@ -160,6 +160,29 @@ test(
   5 * minuteMs,
 );
 
+test(
+  'gdf status takes at most 20 lines while a Region that has just recovered catches up',
+  () =>
+    told({ ...seven, ecsServices: true }, async (stage) => {
+      const terminal = openGdf(stage, 100);
+      await backUpAll(stage, terminal.run);
+      stage.network.blackout(home);
+      await stage.advance(5 * minuteMs);
+      for (const command of ['approve', 'restore']) await terminal.run(`gdf ${command} --all`);
+      await stage.advance(10 * minuteMs);
+      stage.network.heal(home);
+      const screens: string[] = [];
+      while (screens.length < 25) {
+        screens.push((await terminal.run('gdf status')).text);
+        await stage.advance(3000);
+      }
+      await terminal.close();
+      expect(screens.filter((screen) => screen.split('\n').length > 20)).toEqual([]);
+      expect(screens[0]).toMatch(/themselves as PRIMARY.*parameter in us-east-1 cannot reach.*Stop all writes/s);
+    }),
+  5 * minuteMs,
+);
+
 test('the copy of a datastore does not report anything about writes', () =>
   told('sharded-backups', async (stage, gdf) => {
     await expectTrueRows(stage, gdf);

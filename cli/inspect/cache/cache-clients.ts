@@ -9,6 +9,7 @@ import type { KeyLoss } from '../../../functions/contract/lineage.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import type { ClusterInUse } from '../../../functions/contract/restore.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
+import { staleParameterReason } from '../../../functions/paging/lead/groups.ts';
 import { buildHeadline, type HeadlineInput } from '../../../functions/paging/lead/headline.ts';
 import { isOngoing } from '../../../functions/paging/outage-log.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
@@ -107,7 +108,7 @@ const evaluateWithoutOutage = (
       return { kind: 'parameter', name, state: 'unknown', reason: 'the parameter could not be read' };
     return isSameCluster(findCurrentCluster({ cache, regions: [regionState] }) ?? activeCluster, activeCluster)
       ? { kind: 'parameter', name, state: 'served' }
-      : buildUnavailableGroup(name, 'the parameter points elsewhere');
+      : buildUnavailableGroup(name, staleParameterReason);
   });
   const groups = [...editedGroups, ...parameters, ...record];
   const location = formatClusterLocation({ region: activeRegion.region, id: getIdIfAmbiguous(cache, activeCluster) });

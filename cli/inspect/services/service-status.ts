@@ -70,10 +70,7 @@ const toStateNote = (service: RegionalServiceState): Note | undefined => {
   const { state, region, detail } = service;
   if (state === 'restarting') return undefined;
   // The cause is in the Region. Omitting the service's name lets one line cover all caches.
-  if (state === 'unknown')
-    return toWarningNote(
-      `Cannot confirm that the ECS services in ${region} have the current endpoint: ${withFullStop(detail)}`,
-    );
+  if (state === 'unknown') return toWarningNote(`ECS services in ${region}: ${withFullStop(detail)}`);
   const text = formatServiceState(
     state === 'behind' ? { ...service, detail: 'new tasks still get the old endpoint' } : service,
   );

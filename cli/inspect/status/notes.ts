@@ -8,7 +8,7 @@ import type { Region } from '../../../functions/contract/region.ts';
 import { newHostWarning } from '../../../functions/paging/lead/after-move.ts';
 import { describeGroup, describeUnconfirmedWrites } from '../../../functions/paging/lead/first-line.ts';
 import type { Cache } from '../../../functions/paging/lead/groups.ts';
-import { listClientGroups } from '../../../functions/paging/lead/groups.ts';
+import { listClientGroups, staleParameterReason } from '../../../functions/paging/lead/groups.ts';
 import type { ReachabilityQuery } from '../../../functions/paging/lead/reachability.ts';
 import {
   describeServicesWithoutPath,
@@ -72,7 +72,11 @@ export const listClientNotes = (
   const groupNotes = listClientGroups(verdict, cache).flatMap((group): readonly Note[] => {
     const text = group.kind === 'services' || group.state === 'served' ? undefined : describeGroup(group, cache);
     const severity = group.state === 'unserved' ? 'stranded' : 'warning';
-    return text === undefined ? [] : [{ severity, text, code: toGroupCode(group) }];
+    if (text === undefined) return [];
+    const summary = summariseGroup(group);
+    // The usual reason adds nothing to the summary, which takes one line instead of two.
+    const shortText = group.reason === staleParameterReason ? summary : undefined;
+    return [{ severity, text: shortText ?? text, summary, code: toGroupCode(group) }];
   });
   if (verdict.state === 'served') return groupNotes;
   const { refusal, state, isLikelyDown } = verdict;
@@ -88,6 +92,12 @@ export const listClientNotes = (
   };
   return [verdictNote, ...groupNotes];
 };
+
+/** A Region that has just recovered has outdated parameters for both kinds of cache, so they share one line. */
+const summariseGroup = ({ kind, name, state, mayBeHighest }: ClientGroup): string | undefined =>
+  kind === 'parameter' && state === 'unserved' && !mayBeHighest
+    ? `Clients that read only the parameter in ${name} cannot reach the cache.`
+    : undefined;
 
 interface Placement {
   readonly cache: Cache;

@@ -90,8 +90,7 @@ export const adviseOnRestart = ({ name, services = [] }: ServiceContext, config:
   if (states.includes('stuck'))
     return { ...fix('Fix the cause of the stuck restart.', 'RestartStuck', config), severity: 'stranded' };
   if (states.includes('unknown')) {
-    const text =
-      'Find out why a service is not being monitored, unless its Region has just recovered or was just deployed.';
+    const text = 'Find out why a service is not monitored, unless its Region has just recovered or been deployed.';
     return { ...fix(text, 'services-unwatched', config), action: 'check' };
   }
   if (states.includes('behind'))

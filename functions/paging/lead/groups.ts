@@ -91,7 +91,7 @@ const listObservedGroups = (verdict: AvailabilityVerdict): readonly ClientGroup[
   ];
 };
 
-const staleParameterReason = 'the parameter points elsewhere';
+export const staleParameterReason = 'the parameter points elsewhere';
 
 const listDnsGroups = (dns: DnsClients | undefined): readonly ClientGroup[] =>
   [dns?.takeover, dns?.record].flatMap((entry) =>
