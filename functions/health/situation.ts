@@ -2,8 +2,8 @@ import type { Evidence } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import { checkChangeInProgress, checkRolesUnclear, checkSeparated } from '../decision/guards.ts';
 import { describePrimaryMismatch } from '../state/roles.ts';
-import type { Availability } from './availability.ts';
-import { getPublishedPrimary } from './signals.ts';
+import { type Availability, evaluateAvailability } from './availability.ts';
+import { getPublishedPrimary, getSignalsFromEvidence } from './signals.ts';
 
 type SituationName = 'separated' | 'moving' | 'contested' | 'unpublished' | 'served' | 'unserved';
 
@@ -68,3 +68,7 @@ export const getSituationFromEvidence = (evidence: Evidence, availability: Avail
  */
 export const formatSituation = ({ name, detail }: Situation): string[] =>
   name === 'served' || name === 'unserved' ? [] : [`Situation: ${name} (${detail}).`];
+
+/** Whether clients could write at the run's last assessment, before it changed anything. */
+export const wasWritable = (evidence: Evidence | undefined): boolean =>
+  evidence !== undefined && evaluateAvailability(getSignalsFromEvidence(evidence)).state === 'served';

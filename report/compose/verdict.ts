@@ -1,5 +1,5 @@
 import type { BlockReason, Outcome } from '../../functions/contract/execution.ts';
-import { wasWritable } from '../../functions/paging/pages/run-outcome.ts';
+import { wasWritable } from '../../functions/health/situation.ts';
 import { toSentence } from '../../functions/shared/sentence.ts';
 import type { Downtime, Loss, Report, ServiceDowntime } from '../contract.ts';
 import { describeRunError } from '../failure.ts';

@@ -20,6 +20,7 @@ import { withFullStop } from '../../shared/sentence.ts';
 import { formatTime } from '../../shared/time.ts';
 import { getOwnerExecutionArn } from '../../state/lock.ts';
 import type { DatastoreContext, Observation } from '../../state/observation.ts';
+import { buildAcknowledgeCommand } from './acknowledge-command.ts';
 import { formatTaggedTime } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
 import {
@@ -31,7 +32,6 @@ import {
   unknownLossStatement,
 } from './lines.ts';
 import type { Page } from './page.ts';
-import { buildAcknowledgeCommand } from './run-outcome.ts';
 
 interface PageContext extends Pick<Page, 'region' | 'outage'> {
   readonly datastore: string;
