@@ -66,6 +66,11 @@ export const Intent = z.object({
    * Region was already PRIMARY. `first`: the first publication of this datastore.
    */
   kind: z.enum(['promote', 'switchover', 'adopt', 'first']),
+  /**
+   * For `adopt`: the time of the unplanned move in the intent that it replaced. If the parameter still has that
+   * `promotedAt`, this intent only republishes that move. Not recorded up to release 0.8.0.
+   */
+  movedAt: Instant.optional(),
   lossBoundMs: z.number().optional(),
   /** As of the final check before the call. Approval may have been requested much earlier. */
   loss: ExpectedLoss.optional().catch(undefined),

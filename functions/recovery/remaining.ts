@@ -12,6 +12,7 @@ import { isSameEpoch } from '../shared/epoch.ts';
 import { dayMs, hourMs, minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { getFirstCluster, getPublishedCluster } from '../state/published-cluster.ts';
+import { findUnplannedMoveTime } from '../state/published-parameter.ts';
 import type { CallResult } from '../views.ts';
 
 /**
@@ -65,10 +66,9 @@ const listDatastoreTasks = (facts: DatastoreFacts): RemainingTasks => {
   const journal = journals.get(parameter.primaryRegion);
   if (!journal) return isHome ? [] : undefined;
   const { intent } = journal;
-  // A switchover keeps `promotedAt`, and so does a Region that only republishes its endpoint.
-  const isUnplanned = intent?.kind !== 'switchover' && intent?.calledAt === parameter.promotedAt;
-  if (!intent || !isUnplanned) return [];
-  if (mayBeGameDay(journal, facts)) return undefined;
+  const movedAt = findUnplannedMoveTime(intent, parameter);
+  if (!intent || movedAt === undefined) return [];
+  if (mayBeGameDay(journal, movedAt, facts)) return undefined;
   const to = isHome ? intent.from : home;
   if (to === undefined || (isHome && !mayHaveLeftRealHome(intent, facts))) return [];
   return canSwitchOver(facts, to) ? [{ kind: isHome ? 'reverse' : 'failback', name, to }] : undefined;
@@ -82,8 +82,12 @@ const mayHaveLeftRealHome = ({ from, to, calledAt }: Intent, { journals, now }: 
   from !== to && journals.get(from)?.intent?.kind !== 'promote' && now - Date.parse(calledAt) < homeQuestionMs;
 
 /** A game day that has caused the failover also fails back, after its soak. */
-const mayBeGameDay = ({ gameDayPause: pause, intent }: Incident, { datastore, now }: DatastoreFacts): boolean => {
-  if (!pause || !intent || intent.calledAt < pause.since || intent.calledAt > pause.until) return false;
+const mayBeGameDay = (
+  { gameDayPause: pause }: Incident,
+  movedAt: string,
+  { datastore, now }: DatastoreFacts,
+): boolean => {
+  if (!pause || movedAt < pause.since || movedAt > pause.until) return false;
   return now < Date.parse(pause.until) + (datastore.gameDays?.soak ?? 0) * minuteMs + hourMs;
 };
 

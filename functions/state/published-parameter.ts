@@ -122,6 +122,18 @@ export const getPromotionTime = (
     : calledAt;
 };
 
+/**
+ * Returns the published promotion time if this Region's last move was unplanned. A switchover also keeps that time, so
+ * only the intent can tell.
+ */
+export const findUnplannedMoveTime = (
+  intent: Intent | undefined,
+  parameter: PublishedEndpoint | undefined,
+): string | undefined =>
+  intent?.kind === 'switchover'
+    ? undefined
+    : [intent?.calledAt, intent?.movedAt].find((at) => at === parameter?.promotedAt);
+
 /** Lists the endpoints that any Region publishes, as far as they could be read. */
 export const listPublishedHosts = ({ published }: Pick<Observation, 'published'>): string[] => [
   ...new Set([...published.values()].flatMap((result) => listEndpointHosts(valueOrUndefined(result)))),

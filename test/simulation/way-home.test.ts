@@ -51,6 +51,22 @@ test('after the loss of a Region, the page and gdf status have one list, which l
     expect(incidents.filter(({ resolvedAt }) => !Number.isFinite(resolvedAt))).toEqual([]);
   }));
 
+test('the failback stays on the list after runs that only republish the new primary', () =>
+  told(settings, async (stage, gdf) => {
+    stage.network.blackout(home);
+    await wait(stage, 5);
+    await gdf('gdf approve sessions');
+    await wait(stage, 5);
+    stage.network.heal(home);
+    await wait(stage, 12);
+    for (const _ of [1, 2]) {
+      await stage.people.start(away);
+      await wait(stage, 4);
+    }
+    expect(pagesLike(stage, /^ADOPTED/)).toHaveLength(2);
+    expect(commandsIn((await gdf('gdf status')).text)).toEqual([`gdf move sessions --region ${home} --dry-run`]);
+  }));
+
 test('a team that stays in the other Region is reminded once, and is not woken', () =>
   told(settings, async (stage, gdf) => {
     stage.network.blackout(home);

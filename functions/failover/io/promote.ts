@@ -19,7 +19,11 @@ import { readRegionParameter } from '../../state/io/read-published.ts';
 import { createLock } from '../../state/lock.ts';
 import { chooseRunEpoch } from '../../state/next-epoch.ts';
 import type { Observation } from '../../state/observation.ts';
-import { listPublishedHosts } from '../../state/published-parameter.ts';
+import {
+  findUnplannedMoveTime,
+  getHighestEpochParameter,
+  listPublishedHosts,
+} from '../../state/published-parameter.ts';
 
 type PromotionPorts = Pick<Ports, 'clock' | 'journal' | 'parameters' | 'topology'>;
 
@@ -50,6 +54,7 @@ export const promoteOnce = async (ports: PromotionPorts, decision: PromotionDeci
   }
   const { lossBoundMs } = evidence.target;
   const epoch = chooseRunEpoch(observation, evidence.override);
+  const movedAt = findUnplannedMoveTime(observation.incident.intent, getHighestEpochParameter(observation));
   const intent: Intent = {
     kind,
     epoch,
@@ -62,6 +67,7 @@ export const promoteOnce = async (ports: PromotionPorts, decision: PromotionDeci
     ...(kind === 'promote' && { loss: getExpectedLoss(evidence) }),
     ...(fence && toStoredFence(fence)),
     ...(kind === 'adopt' && observation.ahead),
+    ...(kind === 'adopt' && movedAt && { movedAt }),
   };
   if (!(await ports.journal.accept(name, intent, approval)))
     throw new ClaimLost(`epoch ${epoch.counter} of ${name} was taken by another run`);

@@ -16,6 +16,7 @@ import { createLock, getReconcileOwner } from '../../state/lock.ts';
 import { choosePassEpoch } from '../../state/next-epoch.ts';
 import type { Observation } from '../../state/observation.ts';
 import {
+  findUnplannedMoveTime,
   getHighestEpochParameter,
   getLocalParameter,
   listOtherMemberRegions,
@@ -162,6 +163,7 @@ const acceptIntent = async (
 ): Promise<Intent> => {
   await throwIfConfigurationDiffers(ports, pass, observation);
   const { localRegion } = observation;
+  const movedAt = findUnplannedMoveTime(observation.incident.intent, getHighestEpochParameter(observation));
   const intent = {
     epoch: choosePassEpoch({ ...observation, state }),
     owner: getReconcileOwner(pass.requestId),
@@ -171,6 +173,7 @@ const acceptIntent = async (
     kind,
     replaces: listPublishedHosts(observation),
     ...observation.ahead,
+    ...(movedAt && { movedAt }),
   };
   if (!(await ports.journal.accept(pass.name, intent))) throw new ClaimLost('the epoch was taken by another run');
   return intent;
