@@ -119,7 +119,7 @@ export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly Compl
     move: { stage: 'done', from: localRegion, to: remoteRegion },
     action: withStatement(
       'RestartClients',
-      `Check that your applications in ${localRegion} can write. Restart them only if they can reach ${remoteRegion}.${isHome ? ' Then decide whether to fail back.' : ''}`,
+      `If your application runs in ${remoteRegion}, keep its traffic there${isHome ? ' until you fail back' : ''}. In ${localRegion}, it writes to the old clusters until it gets the new hosts.`,
     ),
     facts: [
       ...(failbackCaches.length > 0 ? [describeFailback(failbackCaches, localRegion)] : []),
