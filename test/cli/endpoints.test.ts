@@ -13,7 +13,9 @@ test('gdf reports an overridden endpoint for exactly the services that it can ca
     logLevel: 'error',
   });
   // Each SDK client has its service ID as a default. That includes the clients that resolve credentials.
-  const withClient = [...outputFiles[0].text.matchAll(/serviceId \?\? "(.+?)"/g)].map(([, id]) => id);
+  const withClient = outputFiles
+    .flatMap(({ text }) => [...text.matchAll(/serviceId \?\? "(.+?)"/g)])
+    .map(([, id]) => id);
   // gdf calls EC2 without its client. The compiler checks such calls, at `resolveServiceEndpoint`.
   expect(services.toSorted()).toEqual([...new Set([...withClient, 'EC2'])].sort());
 }, 60_000);

@@ -33,7 +33,13 @@ test('the response reaches the other Region with the member names that existing 
 
 test('checks that are skipped because the standby cache is down are not reported as a second problem', () => {
   const obstacles = [{ reason: 'StandbyDown', detail: 'WRONGPASS' }];
-  const state = { datastore: 'sessions', attempts: 0, checkedAheadAt: instant(ago(3 * 3600)), obstacles };
+  const state = {
+    datastore: 'sessions',
+    sawItselfSecondary: true,
+    attempts: 0,
+    checkedAheadAt: instant(ago(3 * 3600)),
+    obstacles,
+  };
   expect(received({ config, region: west }, { state, now }).obstacles).toEqual(obstacles);
 });
 
