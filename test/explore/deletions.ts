@@ -10,6 +10,8 @@ export interface Deletion {
   readonly id: string;
   /** A snapshot that was requested after the last write had become available. */
   readonly hasFinalSnapshot: boolean;
+  /** ElastiCache failed to create it, so it has never had data, and cannot have a snapshot. */
+  readonly hasFailedCreation?: boolean;
   /** What still pointed to the cluster. */
   readonly namedBy: readonly ('a parameter' | 'the DNS record' | 'a task')[];
   /** When the cluster last acknowledged an application's write. */
@@ -31,10 +33,14 @@ export const readDeletion = (stage: Stage, entry: Entry): Deletion | undefined =
   const isWrite = ({ name, detail }: Entry): boolean =>
     name === 'redis:Write' && detail?.outcome === 'acknowledged' && detail.cluster === cluster.id;
   const writtenAt = stage.history.entries.findLast(isWrite)?.at;
+  const creation = stage.history.entries.findLast(
+    ({ name, detail }) => name === 'elasticache:created' && detail?.cluster === cluster.id,
+  );
   return {
     at: entry.at,
     id: cluster.id,
     hasFinalSnapshot: hasAvailableSnapshot(stage, { id: cluster.id, since: writtenAt ?? 0 }),
+    hasFailedCreation: creation?.detail?.status === 'create-failed',
     namedBy: listReferences(stage, cluster),
     writtenAt,
   };

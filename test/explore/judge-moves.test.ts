@@ -96,6 +96,7 @@ test.each<[string, StoryOverrides, string[]]>([
     ['gdf deletes a cluster that an application writes to'],
   ],
   ['without a snapshot', deleted({ hasFinalSnapshot: false }), ['gdf deletes a cluster without a final snapshot']],
+  ['one that ElastiCache failed to create', deleted({ hasFinalSnapshot: false, hasFailedCreation: true }), []],
   ['one that no restore created', { ...deleted(), restored: [] }, [onlyById]],
   ['one that clients never had', { ...deleted(), ...until(0, {}) }, [onlyById]],
   ['such a cluster by its ID', { ...deleted(), restored: [], ...named }, []],

@@ -18,7 +18,7 @@ export const cleanupIsSafe = (story: Story): readonly Finding[] =>
 const IDLE_MS = 14 * MINUTE_MS;
 
 const listFaults = (story: Story, deletion: Deletion): readonly string[] => {
-  const { at, id, namedBy, writtenAt = -Infinity, hasFinalSnapshot } = deletion;
+  const { at, id, namedBy, writtenAt = -Infinity, hasFinalSnapshot, hasFailedCreation } = deletion;
   const createdAt = story.restored.findLast((each) => each.id === id && each.at <= at)?.at ?? Infinity;
   const wasPublished = story.looks.some((look) => look.cluster === id && look.at >= createdAt && look.at <= at);
   const isNamed = story.commands.some(
@@ -27,7 +27,7 @@ const listFaults = (story: Story, deletion: Deletion): readonly string[] => {
   return [
     ...namedBy.map((what) => `gdf deletes a cluster that ${what} names`),
     ...(at - writtenAt < IDLE_MS ? ['gdf deletes a cluster that an application writes to'] : []),
-    ...(hasFinalSnapshot ? [] : ['gdf deletes a cluster without a final snapshot']),
+    ...(hasFinalSnapshot || hasFailedCreation ? [] : ['gdf deletes a cluster without a final snapshot']),
     ...(wasPublished || isNamed ? [] : ['gdf deletes a cluster that it may delete only by its ID']),
   ];
 };
