@@ -16,7 +16,10 @@ export interface ListedService extends EcsService {
 }
 
 /** Lists the services in a Region, without duplicates. */
-export const listServicesInRegion = (config: Config, region: Region): readonly ListedService[] => {
+export const listServicesInRegion = (
+  config: Pick<Config, 'datastores' | 'backups'>,
+  region: Region,
+): readonly ListedService[] => {
   const byName = new Map<string, ListedService>();
   for (const [name, cache] of listConfiguredCaches(config))
     for (const service of listEcsServices(cache, region)) {

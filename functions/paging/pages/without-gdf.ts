@@ -9,7 +9,7 @@ import {
   switchName,
 } from '../../contract/advice.ts';
 import { names } from '../../contract/names.ts';
-import { listConfiguredCaches } from '../../contract/protected-caches.ts';
+import { listConfiguredCaches, listServicesInRegion } from '../../contract/protected-caches.ts';
 import type { Caches, ComposedPage } from './compose.ts';
 
 /*
@@ -79,6 +79,12 @@ const listMoveSteps = (
   const { members = [], caches = [] } = Object.groupBy(all, (name) =>
     Object.hasOwn(config.datastores, name) ? 'members' : 'caches',
   );
+  const formatSwitchovers = (label: string, datastores: readonly string[]): readonly Advice[] =>
+    formatRuns(label, {
+      workflow: names.stateMachine,
+      region,
+      inputs: datastores.map((datastore) => ({ datastore, mode: 'switchover', dryRun: true })),
+    });
   return [
     ...(caches.length > 0 || members.length > 1 ? [advice`Before a move, read the steps: ${moveSection}`] : []),
     ...formatRuns('To back up for the move', {
@@ -90,12 +96,25 @@ const listMoveSteps = (
       region,
       inputs: caches.map((cache) => ({ cache, backup: 'BACKUP NAME', keepClients: true })),
     }),
-    ...formatRuns('To preview the switchover', {
-      workflow: names.stateMachine,
-      region,
-      inputs: members.map((datastore) => ({ datastore, mode: 'switchover', dryRun: true })),
-    }),
+    ...formatSwitchovers('To preview the switchover', members),
+    ...formatSwitchovers(
+      'To preview the switchover of a datastore that shares a service, unless it is already there',
+      listSharingDatastores(config, { moving: all, to: String(region) }),
+    ),
   ];
+};
+
+/** `gdf move` takes these along. A page cannot tell where they are. */
+const listSharingDatastores = (
+  config: Caches,
+  { moving, to }: { readonly moving: readonly string[]; readonly to: string },
+): readonly string[] => {
+  const shared = listServicesInRegion(config, to)
+    .filter(({ caches }) => caches.some((name) => moving.includes(name)))
+    .flatMap(({ caches }) => caches);
+  return Object.entries(config.datastores).flatMap(([name, { network }]) =>
+    shared.includes(name) && !moving.includes(name) && !network[to]?.reachesOthers ? name : [],
+  );
 };
 
 const listStatusSteps = ({ datastore = '', region }: ComposedPage, config: Caches): readonly Advice[] => {

@@ -8,14 +8,15 @@ import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
 import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
 import { configOf } from '../../simulation/assembly/shapes.ts';
 import { east, west } from '../../support/sessions.ts';
+import { listing, sharingConfig } from './shared-service.ts';
 
 const config = Config.parse({ ...configOf('backups', {}), name: 'staging', approveInConsole: true });
-const stepsFor = (action: Advice, more: Partial<Page> = {}): readonly string[] => {
+const stepsFor = (action: Advice, more: Partial<Page> = {}, audience = config): readonly string[] => {
   const page: Page = {
     ...{ kind: 'difference', datastore: 'catalog', region: west, clients: { state: 'unchecked' } },
     ...{ action, facts: [], runbookSections: ['Holds'], ...more },
   };
-  const paragraph = renderPage(page, config)
+  const paragraph = renderPage(page, audience)
     .body.split('\n\n')
     .find((text) => text.startsWith('Without gdf:\n'));
   return paragraph?.split('\n').slice(1) ?? [];
@@ -64,6 +65,15 @@ test('a move of all caches backs up, restores and switches over, in that order',
     { cache: 'catalog', backup: 'BACKUP NAME', keepClients: true },
     { datastore: 'sessions', mode: 'switchover', dryRun: true },
   ]);
+});
+
+test.each<[string, Parameters<typeof sharingConfig>[0], boolean]>([
+  ['shares a service', {}, true],
+  ['is peered', { isPeered: true }, false],
+  ['has another service', { backups: { catalog: listing('worker') } }, false],
+])('a move of a cache offers the switchover of a datastore only if gdf would move it: it %s', (_, changes, isMoved) => {
+  const steps = stepsFor(gdfCommand('move', 'catalog', { region: east }), {}, sharingConfig(changes));
+  expect(steps.includes('{"datastore":"sessions","mode":"switchover","dryRun":true}')).toBe(isMoved);
 });
 
 test('gdf status gets an equivalent only if it is the step that the page asks for', () => {
