@@ -65,6 +65,9 @@ test('if only a datastore is dead, its request names gdf move, and the split is 
       await stage.advance(7 * minute);
     });
     expect(others).toEqual([]);
+    expect(findPage(stage, /^FAILED OVER: sessions/)).toMatch(
+      /production\/web may not work until accounts, .* are in us-west-2 too/,
+    );
     expect(Number(incident?.at) - splitAt).toBeGreaterThan(5 * minute);
     expect(Number(incident?.at) - splitAt).toBeLessThan(7 * minute);
     expect(incident?.text).toContain(`gdf move --region ${away} --dry-run`);

@@ -15,6 +15,7 @@ import {
   withRestartBlockers,
 } from '../lead/restart-blockers.ts';
 import {
+  describeSplitByFailover,
   getOfferedCutover,
   getRecordedLocations,
   getSplitWarning,
@@ -66,7 +67,9 @@ const connect = (
     const record = item ? valueOrUndefined(item)?.note : undefined;
     const blockers =
       !item || item.outcome === 'dark' ? [describeUnreachableJournal(region)] : listRestartBlockers(uses, record);
-    const splitWarning = getSplitWarning(config, getRecordedLocations(record), getOfferedCutover(page));
+    const locations = getRecordedLocations(record);
+    const splitWarning =
+      getSplitWarning(config, locations, getOfferedCutover(page)) ?? describeSplitByFailover(config, locations, page);
     return withRestartBlockers(splitWarning ? { ...page, facts: [splitWarning, ...page.facts] } : page, [
       ...blockers,
       ...describeIdleServices(page, uses, record),

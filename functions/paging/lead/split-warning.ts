@@ -11,7 +11,7 @@ import { gdfCommand, gdfMoveCommand } from '../pages/gdf-command.ts';
 import type { Cache } from './groups.ts';
 import { listMovingCaches } from './restart-blockers.ts';
 
-/** The warning before a cutover that would leave a service's caches in different Regions. Pure. */
+/** The warnings about a cutover that leaves a service's caches in different Regions. Pure. */
 
 export interface ProposedCutover {
   readonly moves: Locations;
@@ -59,6 +59,25 @@ export const getSplitWarning = (config: Config, locations: Locations, cutover: P
     ? []
     : describeRemedy(config, { ...cutover, moving, others: [...others.keys()], to });
   return withSeverity('stranded', joinAdvice([warning, ...remedy], ' '));
+};
+
+/** A planned move or a restore usually has the other caches on their way. */
+const failoverKinds: readonly Page['kind'][] = ['failedOver', 'degraded', 'adopted'];
+
+/** Names the caches that a failover has left behind. They may be moving too, so gdf must choose the next step. */
+export const describeSplitByFailover = (config: Config, locations: Locations, page: Page): Advice | undefined => {
+  const { kind, datastore, move } = page;
+  if (!failoverKinds.includes(kind) || !move || datastore === undefined) return undefined;
+  const split = placeServices(config, locations, new Map([[datastore, move.to]])).filter(
+    ({ leftBehind }) => leftBehind.length > 0,
+  );
+  if (split.length === 0) return undefined;
+  const services = formatNames([...new Set(split.map(({ service }) => service))]);
+  const others = [...new Set(split.flatMap(({ leftBehind }) => leftBehind))];
+  return withSeverity(
+    'stranded',
+    advice`${services} may not work until ${formatNames(others)} ${others.length > 1 ? 'are' : 'is'} in ${move.to} too, because no network path is declared. For the next step, run: ${gdf('status')}`,
+  );
 };
 
 /** Returns the cutover between Regions that these pages offer, if they were all followed. */

@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { Config } from '../../../functions/contract/config.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import {
+  describeSplitByFailover,
   getOfferedCutover,
   getRecordedLocations,
   getSplitWarning,
@@ -170,3 +171,19 @@ test('gdf move takes any number of names', () =>
     'gdf move --region us-west-2 --dry-run',
     'gdf move a b --region us-west-2 --dry-run',
   ]));
+
+test.each<[string, Partial<Page>, Record<string, string>, string | undefined]>([
+  [
+    'a failover that leaves a cache behind',
+    {},
+    home,
+    'production/web may not work until catalog is in us-west-2 too, because no network path is declared. For the next step, run: gdf status',
+  ],
+  ['a failover that follows the other caches', {}, { ...home, catalog: west }, undefined],
+  ['a switchover, which gdf move may have started', { kind: 'switchedOver' }, home, undefined],
+  ['a failover that has not moved anything', { move: undefined }, home, undefined],
+])('the page after %s', (_, changes, locations, expected) => {
+  const page = { kind: 'failedOver', datastore: 'sessions', move: { stage: 'done', to: west }, ...changes } as Page;
+  const text = describeSplitByFailover(sharingConfig(), at(locations), page);
+  expect(text && printed(text)).toBe(expected);
+});
