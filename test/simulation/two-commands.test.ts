@@ -29,6 +29,7 @@ test('a rollback is brief, status offers its cutover, and history and the report
 
     const status = await gdf('gdf status catalog');
     expect(status).toMatchObject(saying(0, /catalog-use1-b .* is waiting for a cutover/));
+    expect(status.text).toMatch(/If you do not need it, .*gdf cleanup catalog-use1-b --dry-run/);
     expect((await gdf('gdf ready')).text).toContain('is waiting for a cutover');
     expect(await gdf(cutoverIn(status))).toMatchObject({ status: 0 });
     expect((await gdf('gdf status catalog')).text).not.toContain('waiting for a cutover');

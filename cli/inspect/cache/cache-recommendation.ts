@@ -36,7 +36,13 @@ import { findClusterView, findCurrentCluster, getDefaultRestoreTarget } from './
 import { listCacheTasks } from './cache-tasks.ts';
 import type { CacheRegion, CacheState } from './read-cache.ts';
 import { buildRetryStep, listStepsWithoutOutage } from './steps-without-outage.ts';
-import { describeWaitingCluster, findWaitingCluster, listCutoverCaveats, offerCutover } from './waiting-cluster.ts';
+import {
+  describeWaitingCluster,
+  findWaitingCluster,
+  listCutoverCaveats,
+  offerCutover,
+  offerDeletion,
+} from './waiting-cluster.ts';
 
 /**
  * Recommends the next step for a cache. Because a restore loses writes, it is recommended only for a recorded outage,
@@ -74,7 +80,7 @@ const withCutoverStep = (cacheState: CacheState, steps: readonly NextStep[]): re
     // Only in a rollback is the older data known to be wanted. Otherwise, the offer follows the remaining tasks.
     ...(listCacheTasks(cacheState).length === 0 && {
       command: offerCutover(cacheState, waiting),
-      alternatives: listCutoverCaveats(cacheState, waiting),
+      alternatives: [...listCutoverCaveats(cacheState, waiting), ...offerDeletion(cacheState, waiting)],
     }),
     // `gdf move` leaves its clusters waiting until all of them are ready. A rollback is not part of a move.
     causes: waiting.isRollback ? [] : ['AwaitRun'],

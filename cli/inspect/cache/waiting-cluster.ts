@@ -9,9 +9,11 @@ import { emptyOrigin, type RestoredCluster } from '../../../functions/contract/l
 import { newHostWarning } from '../../../functions/paging/lead/after-move.ts';
 import { getPathWarning, getServiceWarning } from '../../../functions/paging/lead/reachability.ts';
 import { getSplitWarning } from '../../../functions/paging/lead/split-warning.ts';
+import { buildCleanupCommand } from '../../../functions/paging/pages/cleanup-command.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { dayMs, formatDateTime } from '../../../functions/shared/time.ts';
+import { findOpenKeyLoss } from './cache-clients.ts';
 import { findCurrentCluster, listObservedClusters } from './cache-clusters.ts';
 import { type CacheState, findActiveParameter, findActiveRegionName } from './read-cache.ts';
 
@@ -55,6 +57,13 @@ export const offerCutover = (cacheState: CacheState, { id, region, backup }: Wai
   const loss = isEmpty ? 'all their keys' : 'their writes since the backup';
   const condition = isIsolated ? `, once your application can reach the isolated network ${acceptCaveat}` : '';
   return advice`To move the clients and lose ${loss}${condition}: ${gdfCommand('restore', name, options)}`;
+};
+
+/** A rollback hides the remaining tasks, so nothing else says how to abandon it. */
+export const offerDeletion = (cacheState: CacheState, cluster: WaitingCluster): readonly Advice[] => {
+  if (!cluster.isRollback || findOpenKeyLoss(cacheState)) return [];
+  const command = buildCleanupCommand(cacheState.deployment, [cluster], { dryRun: true });
+  return [advice`If you do not need it, check whether it can be deleted: ${command}`];
 };
 
 /** What applications need for that cutover. During an outage, the headline and its notes already say so. */
