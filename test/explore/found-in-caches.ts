@@ -388,4 +388,9 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       ...{ deployment: 'staging', fewerWakes: 'grouped', ecsServices: true },
     },
   },
+  {
+    fault: 'gdf status does not say how to delete the cluster of a rollback that was abandoned.',
+    shape: 'spares',
+    sequence: { ...story({ ...chapter(20, step('restore-to-spare', other)), onCall: 'declines' }), epilogue: true },
+  },
 ];
