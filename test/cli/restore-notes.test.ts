@@ -43,7 +43,7 @@ const hazards: readonly (readonly [inDetails: RegExp, inBatch?: string])[] = [
   [/The cluster starts empty/],
   [/has \d+ of the backup's \d+ keys/],
   [/holds 0 keys/],
-  [/is missing the writes to other clusters since .*/],
+  [/If clients have written to another cluster since .*/],
   [/The request accepts this risk: .*/],
   [/Cause: .*/],
   [/ClusterRefused.*/],

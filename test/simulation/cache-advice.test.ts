@@ -78,7 +78,7 @@ test('an outage page lists the command that moves clients to an outdated cluster
     await stage.advance(6 * minuteMs);
     const page = String(stage.see.pages(away).at(-1)?.detail?.message);
     const [checking = '', accepting = ''] = page.match(/^gdf restore .*--existing.*$/gm) ?? [];
-    expect(await gdf(checking)).toMatchObject(saying(1, /catalog-use1 is missing the writes to other clusters since/));
+    expect(await gdf(checking)).toMatchObject(saying(1, /catalog-use1 is missing those writes/));
     expect(page).toMatch(/the run stops if.*:\ngdf restore .*--existing\n/);
     expect(await gdf(accepting)).toMatchObject(saying(0, /The request accepts this risk: catalog-use1 is missing/));
     expect(stage.see.published(home)?.primaryRegion).toBe(home);

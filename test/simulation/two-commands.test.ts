@@ -76,7 +76,7 @@ test('if the home Region recovers before the cutover, status first offers to del
     stage.network.heal(home);
     await stage.advance(12 * minuteMs);
     const { text } = await gdf('gdf status');
-    expect(text).toMatch(/gdf cleanup catalog-usw2 --dry-run\n.*--existing/s);
+    expect(text).toMatch(/gdf cleanup catalog-usw2 --dry-run\n.*a cutover is optional.*--existing/s);
     expect(await gdf('gdf cleanup catalog-usw2')).toMatchObject(saying(0, /deleted/));
   }));
 

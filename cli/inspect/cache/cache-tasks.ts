@@ -55,7 +55,7 @@ export const listTaskCaveats = (cacheState: CacheState, tasks: readonly Remainin
     ...(waiting && !isMoveInterrupted
       ? [
           ...offerMove(cacheState, waiting),
-          offerCutover(cacheState, waiting),
+          advice`Clients can write, so a cutover is optional. ${offerCutover(cacheState, waiting)}`,
           ...listCutoverCaveats(cacheState, waiting),
         ]
       : []),

@@ -109,9 +109,9 @@ export const findRollbackBackup = (cluster: UnusedCluster): string | undefined =
     ?.backup;
 };
 
-/** Describes a cluster's missing writes in one sentence. Clients that never left it may have written to it since. */
+/** Describes a cluster's missing writes in one sentence. A run cannot tell whether there were any. */
 export const formatMissingWrites = (id: string, dataFrom: string): string =>
-  `${id} is missing the writes to other clusters since ${formatDateTime(dataFrom)}, unless you have copied them.`;
+  `If clients have written to another cluster since ${formatDateTime(dataFrom)}, ${id} is missing those writes.`;
 
 /** Mentions any backup that was created after clients left a cluster, however soon after. */
 export const formatNewerBackupNotes = (backup: Manifest | undefined, dataFrom: string): readonly string[] =>

@@ -165,7 +165,7 @@ const getRemainingTasks = (result: RestoreResult): Partial<Page> => {
   const { cache, outcome, inUse, replicationGroupId: id } = result;
   // The old cluster may be the only one with the keys, so the page does not suggest deleting it or keeping the new one.
   if (result.isShort) {
-    const check = `Check the data in ${id}, because keys from the backup are missing. Do not delete either cache yet.`;
+    const check = `Check the data in ${id}, because keys from the backup are missing. Do not delete it or any old cluster yet.`;
     return {
       action: joinAdvice([withStatement('AllLost', check), getNextAction(result) ?? []].flat(), ' '),
       requests: listOldClusterDryRuns(result),

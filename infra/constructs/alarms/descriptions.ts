@@ -17,7 +17,7 @@ export const getDatastoreAlarmAdvice = (name: string) => ({
 
 /** The description of one cache's `backup-age` alarm. */
 export const getBackupAgeAlarmAdvice = (name: string, every: string): Advice =>
-  `Clients of ${name} are not affected. ALARM: the last good backup here is missing or older than 2 x ${every}. Find out why. INSUFFICIENT_DATA: its age is not measured. After an outage in this Region, this clears within an hour.`;
+  `This is about the backups of ${name}. ALARM: the last good backup here is missing or older than 2 x ${every}. Find out why. INSUFFICIENT_DATA: its age is not measured. After an outage in this Region, this clears within an hour.`;
 
 /**
  * The descriptions of the alarms on the orchestrator itself. None of these alarms indicates whether clients can write.

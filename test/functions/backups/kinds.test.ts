@@ -511,7 +511,7 @@ test.each([
     commands,
     details,
   } = buildRestoreResultPage(report, { execution: 'e', error: undefined, config });
-  expect(printed(action)).toMatch(/^Check the data in .* Do not delete either cache yet\./);
+  expect(printed(action)).toMatch(/^Check the data in .* Do not delete it or any old cluster yet\./);
   expect([requests.map(({ input }) => input), commands, details]).toEqual([inputs, [], undefined]);
 });
 
