@@ -11,7 +11,9 @@ test('a move includes the latest writes, is not undone by repeating the command,
   told('cache-both-ways', async (stage, gdf) => {
     expect(await gdf(`${move} --dry-run`)).toMatchObject(saying(0, /stop your writers.*Nothing changed/s));
     await stage.caches.write(home, 'first');
-    expect(await gdf(move)).toMatchObject(saying(0, /Restart any clients.*gdf cleanup catalog-use1/s));
+    expect(await gdf(move)).toMatchObject(
+      saying(0, /resolves to the new cluster, restart any clients.*gdf cleanup catalog-use1/s),
+    );
     expect(await gdf(move)).toMatchObject(saying(1, /they already use us-west-2/));
     await stage.advance(2 * minuteMs);
     expect(await gdf(`${move} --region ${home}`)).toMatchObject(saying(1, /gdf cleanup catalog-use1/));

@@ -310,6 +310,14 @@ test('without ECS services, a move ends only when every Region has the new endpo
     expect(stage.see.published(home)?.primaryRegion).toBe(away);
   }));
 
+test('a move ends only when a DNS change that takes a minute has reached the clients', () =>
+  told('cache', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    stage.flag.stallChanges(minuteMs);
+    expect(await gdf(stopped)).toMatchObject(saying(0, /start your writers/));
+    expect(stage.see.clusterAt(stage.flag.leadsTo())?.region).toBe(away);
+  }));
+
 test('the backed-up caches follow a datastore that has failed over, and nobody is woken again', () =>
   withApplication(async (stage, gdf) => {
     stage.caches.kill(home);

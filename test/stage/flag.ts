@@ -15,8 +15,8 @@ export interface StageFlag {
   readonly remove: () => Promise<void>;
   /** S3 fails the requests of the health checkers, until the returned function is called. */
   readonly hide: () => () => void;
-  /** Changes of records that Route 53 accepts from now on stay PENDING for ever. */
-  readonly stallChanges: () => void;
+  /** Changes of records that Route 53 accepts from now on stay PENDING for that long, or for ever. */
+  readonly stallChanges: (ms?: number) => void;
 }
 
 export const flagOf = (world: SimulatedWorld, datastore: string): StageFlag => {
@@ -41,6 +41,6 @@ export const flagOf = (world: SimulatedWorld, datastore: string): StageFlag => {
     raise: () => ask('PutObject'),
     remove: () => ask('DeleteObject'),
     hide: () => services.s3.anonymous.fail(region),
-    stallChanges: () => void Object.assign(services.route53.delays, { insync: Number.POSITIVE_INFINITY }),
+    stallChanges: (insync = Number.POSITIVE_INFINITY) => void Object.assign(services.route53.delays, { insync }),
   };
 };

@@ -132,10 +132,14 @@ export const describeCompletedMove = (
   const { id } = from;
   const aboutSource = (severity: Severity, describe: (cluster: string) => string): Advice =>
     withSeverity(severity, describe(id), describe('the old cluster'));
+  const restart =
+    cache.dns === 'none'
+      ? 'Restart'
+      : `${degraded.length > 0 ? 'After a page confirms that the DNS record has been updated' : 'Once the DNS name resolves to the new cluster'}, restart`;
   const restartInstruction = aboutSource(
     'reminder',
     (cluster) =>
-      `${degraded.length > 0 ? 'After a page confirms that the DNS record has been updated, restart' : 'Restart'} any clients that keep connections open, because they are still using ${cluster}. Then start the writers that you stopped.`,
+      `${restart} any clients that keep connections open, because they are still using ${cluster}. Then start the writers that you stopped.`,
   );
   const restartBlockers = describeRestartBlockers(cacheState.services);
   const { warnings, notes } = buildCaveats(move, { stage: 'done', restartBlockers }, [
