@@ -203,4 +203,38 @@ export const openStories: readonly OpenStory[] = [
     },
     kinds: ['cache, status is true: it exits with 0, and clients of DNS cannot write'],
   },
+  {
+    id: 'loss-overstated-without-connections',
+    fault:
+      'While the primary has no free connections, no heartbeat is written. If its Region then fails, the page counts all of that time as lost writes.',
+    world: { shape: 'default', profile: 'economy' },
+    sequence: {
+      automation: 'approve',
+      before: [
+        {
+          steps: [
+            {
+              act: 'connections-exhausted',
+              of: 'sessions',
+              region: 0,
+              after: 'the beginning',
+              seconds: 0,
+              minutes: 'lasting',
+            },
+          ],
+          lastsMinutes: 20,
+          onCall: 'approves',
+        },
+      ],
+      steps: [
+        { act: 'region-down', of: 'sessions', region: 0, after: 'the beginning', seconds: 0, minutes: 'lasting' },
+      ],
+      lastsMinutes: 20,
+      wakeOnCompositeAlarms: false,
+      deployment: 'staging',
+      fewerWakes: 'grouped',
+      onCall: 'follows',
+    },
+    kinds: ['true: loss told too great'],
+  },
 ];
