@@ -74,7 +74,7 @@ test.each([{ profile: 'economy' } as const, initDefaults])(
       const ready = await gdf('gdf ready sessions');
       expect(ready).toMatchObject(saying(1, /StandbyDown.*Not ready for a failover: sessions in us-west-2/s));
       // The page names the secret, which is not out of date.
-      const page = stage.see.pages(away).find(({ detail }) => String(detail?.subject).startsWith('HELD'));
+      const page = stage.see.pages(away).find(({ detail }) => String(detail?.subject).endsWith('StandbyDown'));
       expect(page?.detail?.message).toMatch(/^(?!.*gdf bootstrap).*:secret:/s);
       allow();
       await stage.advance(10 * minuteMs);

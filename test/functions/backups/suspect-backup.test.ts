@@ -134,5 +134,7 @@ test('in an outage, a cluster that is much older than a backup must be accepted 
     });
   expect(risk(27)).toMatch(/since 2026-12-21 00:00:00 UTC.* up to 2026-12-22 00:00:00 UTC/);
   expect([risk(3.5), risk(27, counted(away, 10))]).toEqual([undefined, undefined]);
-  expect(formatMissingWrites('old', hoursAgo(27))).toContain('written to another cluster since 2026-12-21 00:00:00 UTC');
+  expect(formatMissingWrites('old', hoursAgo(27))).toContain(
+    'written to another cluster since 2026-12-21 00:00:00 UTC',
+  );
 });

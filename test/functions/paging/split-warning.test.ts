@@ -187,3 +187,9 @@ test.each<[string, Partial<Page>, Record<string, string>, string | undefined]>([
   const text = describeSplitByFailover(sharingConfig(), at(locations), page);
   expect(text && printed(text)).toBe(expected);
 });
+
+test('the page after a failover names every cache that is left behind', () => {
+  const page = { kind: 'degraded', datastore: 'sessions', move: { stage: 'done', to: west } } as Page;
+  const text = describeSplitByFailover(sharingConfig({ backups: { jobs: {} } }), at(home), page);
+  expect(text && printed(text)).toContain('until catalog and jobs are in us-west-2 too');
+});
