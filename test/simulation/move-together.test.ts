@@ -310,13 +310,19 @@ test('without ECS services, a move ends only when every Region has the new endpo
     expect(stage.see.published(home)?.primaryRegion).toBe(away);
   }));
 
-test('a move ends only when a DNS change that takes a minute has reached the clients', () =>
-  told('cache', async (stage, gdf) => {
-    await backUpAll(stage, gdf);
-    stage.flag.stallChanges(minuteMs);
-    expect(await gdf(stopped)).toMatchObject(saying(0, /start your writers/));
-    expect(stage.see.clusterAt(stage.flag.leadsTo())?.region).toBe(away);
-  }));
+test.each([false, true])(
+  'a move ends only when a slow DNS change has reached the clients; Ctrl-C: %s',
+  (isInterrupted) =>
+    told('cache', async (stage, gdf) => {
+      await backUpAll(stage, gdf);
+      stage.flag.stallChanges(minuteMs);
+      const hasMoved = () => stage.see.published(away)?.primaryRegion === away;
+      const result = await gdf(stopped, isInterrupted ? { signal: once(stage, hasMoved) } : {});
+      expect(result.text.includes('will finish the cutover first')).toBe(isInterrupted);
+      if (!isInterrupted) expect(result).toMatchObject(saying(0, /start your writers/));
+      expect(stage.see.clusterAt(stage.flag.leadsTo())?.region).toBe(away);
+    }),
+);
 
 test('the backed-up caches follow a datastore that has failed over, and nobody is woken again', () =>
   withApplication(async (stage, gdf) => {

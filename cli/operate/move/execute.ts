@@ -100,7 +100,8 @@ const finish = async (
   const current = await readClients(groupMove, names);
   const isWaiting = !isInterrupted && listPendingClients(current).length > 0;
   const clients = isWaiting ? await followClients(groupMove, { names, current }) : current;
-  if (!isInterrupted) await waitForDns(groupMove, resolvableAt - Date.now());
+  // Also after Ctrl-C, because running the command again would find nothing left to wait for.
+  await waitForDns(groupMove, resolvableAt - Date.now());
   const results = await Promise.all(rows.map((row) => checkForLateWrites(groupMove, row)));
   return describeCompletedMove(groupMove, { rows: results, locations, ...clients });
 };
