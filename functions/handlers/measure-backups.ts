@@ -3,6 +3,7 @@ import { clusters } from '../aws/clusters.ts';
 import { executions } from '../aws/executions.ts';
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
+import { monitoring } from '../aws/monitoring.ts';
 import { objects } from '../aws/objects.ts';
 import { parameters } from '../aws/parameters.ts';
 import { prerequisites } from '../aws/prerequisites.ts';
@@ -23,7 +24,7 @@ import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { putOnlyPager } from '../paging/io/pager.ts';
 import { shareIncidents } from '../paging/io/shared-incidents.ts';
-import type { Ports } from '../ports.ts';
+import { createAlarmForwarder, type ForwarderPorts } from '../paging/io/stopped-checks.ts';
 import { settleAll } from '../state/io/settle-all.ts';
 
 /** No input field controls what is deleted. */
@@ -33,11 +34,12 @@ const Input = z.object({ source: z.string().optional() });
  * Runs every five minutes. Deletes the clusters of finished tests and, if clients use the other Region, checks whether
  * this Region could host a restore. Every hour, and when invoked manually, it also checks the prerequisites of a
  * configured restore, and then publishes and returns the age in hours of the data in the latest complete backup.
- * Each pass also resolves the incidents of failed runs whose cause has ended, and pages what remains after a recovery.
+ * Each pass also resolves the incidents of failed runs whose cause has ended, pages what remains after a recovery, and
+ * forwards the `checks-stopped` alarm.
  */
-export const measureBackups =
-  (ports: RestoreReadinessPorts & Pick<Ports, 'log'>, settings: Settings) =>
-  ({ source }: z.infer<typeof Input> = {}): Promise<Record<string, number | undefined>> => {
+export const measureBackups = (ports: RestoreReadinessPorts & ForwarderPorts, settings: Settings) => {
+  const forwardAlarm = createAlarmForwarder(ports, settings);
+  return ({ source }: z.infer<typeof Input> = {}): Promise<Record<string, number | undefined>> => {
     const caches = listRegionCaches(settings.config, settings.region);
     const isForced = source !== 'aws.scheduler';
     const passPorts = { ...ports, prerequisites: shareReads(ports.prerequisites) };
@@ -45,6 +47,7 @@ export const measureBackups =
     return settleAll(caches, (name, cache) =>
       checkRestoreReadiness(passPorts, settings, { name, cache, isOnDemand: isForced, sharedIncidents }),
     ).finally(async () => {
+      await forwardAlarm();
       await ports.pager.flush();
       await resolveRunIncidents(
         ports,
@@ -54,6 +57,7 @@ export const measureBackups =
       await trackCacheRecoveries(ports, settings);
     });
   };
+};
 
 export const measureBackupsStep = step(
   Input,
@@ -65,6 +69,7 @@ export const measureBackupsStep = step(
     journal,
     log,
     meter,
+    monitoring,
     objects,
     pager: putOnlyPager,
     parameters,

@@ -24,6 +24,7 @@ import { type Invocation, step } from '../middleware/step.ts';
 import { createPassFinisher } from '../paging/io/finish-pass.ts';
 import { scheduledPager } from '../paging/io/pager.ts';
 import { listIncidentsForOtherRegions, shareIncidents } from '../paging/io/shared-incidents.ts';
+import { createAlarmForwarder } from '../paging/io/stopped-checks.ts';
 import { sendTestPage } from '../paging/io/test-page.ts';
 import { buildReconcileFailingPage } from '../paging/pages/unavailable.ts';
 import { buildPrimaryRow } from '../paging/primary-row.ts';
@@ -54,6 +55,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   const localDatastores = listDatastoresInRegion(settings.config, settings.region);
   const caches = localDatastores.map(([name]) => name);
   const finishPass = createPassFinisher(ports, { ...settings, name: 'Reconcile', caches, alert: 'HELP' });
+  const forwardAlarm = createAlarmForwarder(ports, settings);
   const runPass = async (pass: Pass): Promise<string> => {
     const { name } = pass;
     const failureStreak = failures.get(name);
@@ -133,6 +135,8 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
       await finishPass({ startedAt, checks: findings.checks });
       await ports.pager.resolveRecovered(findings.recoveries);
       if (findings.remaining.size > 0) await trackRecoveries(ports, settings, async () => findings.remaining);
+      // A cutover must not wait for this.
+      if (requestedDatastore === undefined) await forwardAlarm();
     });
   };
 };

@@ -145,6 +145,7 @@ const smallPorts = ({ hooks, reality, ...stage }: Omit<Stage, 'ports'>) =>
       page: (page) => hooks.around('pager.page', () => void stage.pages.push(messageOf(page, stage.settings.config))),
       resolve: (page) =>
         hooks.around('pager.resolve', () => void stage.resolved.push(...messageOf(page).pager.toResolve)),
+      notify: (message) => hooks.around('pager.notify', () => void stage.pages.push(message)),
       awaitsServices: () => false,
       test: async () => [],
       retry: async () => true,

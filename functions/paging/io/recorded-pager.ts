@@ -42,6 +42,10 @@ export const createPager = ({ store, render, ...parts }: PagerParts): Pager => {
       Boolean(config.pager) &&
       listServicesInRegion(config, settings.region).some(({ caches }) => caches.includes(cache)),
     resolve: async (page) => void (await send(page, topics.notifyPager)),
+    notify: async (message) => {
+      const { failure } = await topics.notifyPager(message);
+      if (failure !== undefined) throw failure;
+    },
     test: (page) => topics.test(render(page)),
     retry: async (report) =>
       !context || retry(context, report && ((entries, now) => resolveUnlistedIncidents(entries, { ...report, now }))),

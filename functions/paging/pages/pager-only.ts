@@ -31,7 +31,7 @@ export const buildPendingMessage = (
   audience: Audience,
 ): Message => {
   const { trigger, closedBy } = entry;
-  if (event === 'resolve') return toMessage(`OK: ${key}`, ['This incident has ended.'], { toResolve: [key] });
+  if (event === 'resolve') return toPagerMessage(`OK: ${key}`, ['This incident has ended.'], { toResolve: [key] });
   const status = print(audience, advice`For the current state, run: ${gdf('status')}`);
   const paragraphs = trigger
     ? [
@@ -44,7 +44,7 @@ export const buildPendingMessage = (
     : [`This incident was about to be resolved, but its cause may have returned.\n${status}`];
   const runbook = print(audience, advice`Runbook: ${runbookSection('What wakes you')}`);
   const changes = { toOpen: { key, closedBy }, toResolve: [] };
-  return toMessage(trigger?.subject ?? formatReopeningSubject(key), [...paragraphs, runbook], changes);
+  return toPagerMessage(trigger?.subject ?? formatReopeningSubject(key), [...paragraphs, runbook], changes);
 };
 
 /** The record does not keep the subject of a trigger that the pager has accepted. */
@@ -54,7 +54,8 @@ const formatReopeningSubject = (key: string): string => {
   return `ALARM: ${datastore === multiCacheKey ? 'several caches' : datastore} in ${region}: ${problem} may not be over`;
 };
 
-const toMessage = (subject: string, paragraphs: readonly string[], pager: Message['pager']): Message => {
+/** A message that only the pager receives. */
+export const toPagerMessage = (subject: string, paragraphs: readonly string[], pager: Message['pager']): Message => {
   const body = paragraphs.join('\n\n');
   return { subject, body, chat: { body, thread: undefined }, pager };
 };
