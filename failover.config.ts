@@ -49,7 +49,6 @@ export default defineConfig({
       policy: { automation: 'auto', persistence: 20, lossLimit: 30, cooldown: 3600, poll: 1 },
       gameDays: { home: 'us-east-1', outageLimit: 240 },
       profile: 'fast',
-      announcePrimary: true,
     },
   },
 

@@ -62,10 +62,6 @@ const bills: Readonly<Record<string, Bill>> = {
     limitUsd: 1.3,
   },
   'only-cache': { description: 'an idle month of one such cache, without a datastore', usage: () => idleOnlyCaches(1) },
-  'only-cache-full': {
-    description: 'an idle month of one such cache, without a datastore or backupsOnly',
-    usage: () => idleOnlyCaches(1, { backupsOnly: false }),
-  },
   'only-caches-5': {
     description: 'an idle month of 5 such caches, without a datastore',
     usage: () => idleOnlyCaches(5),

@@ -27,11 +27,11 @@ export const footprint = async (): Promise<void> => {
         ...countResources(await buildExport({ ...config, compact })),
       });
   const oneCache = await initOneCache();
-  for (const [configuration, config] of Object.entries({
-    'one backed-up cache, from gdf init': oneCache,
-    'the same without backupsOnly': { ...oneCache, backupsOnly: undefined },
-  }))
-    rows.push({ configuration, compact: String(config.compact), ...countResources(await buildExport(config)) });
+  rows.push({
+    configuration: 'one backed-up cache, from gdf init',
+    compact: String(oneCache.compact),
+    ...countResources(await buildExport(oneCache)),
+  });
 
   const [before, after] = [await buildExport(sevenCaches), await buildExport({ ...sevenCaches, logRetention: 30 })];
   const [oldFiles, newFiles] = [before, after].map(({ zips }) =>

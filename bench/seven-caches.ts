@@ -24,14 +24,12 @@ export const sevenCaches = async (wanted?: readonly string[]): Promise<void> => 
  * caches and two datastores goes down.
  */
 const printOutage = async (): Promise<void> => {
-  const grouped = await measure('grouped', 20 * minuteMs);
-  const long = await measure('grouped', 6 * hourMs);
-  const ungrouped = await measure(true, 20 * minuteMs);
-  const rows = Object.keys(grouped).map((what) => ({
+  const short = await measure(20 * minuteMs);
+  const long = await measure(6 * hourMs);
+  const rows = Object.keys(short).map((what) => ({
     what,
-    'gdf init defaults': grouped[what] ?? '',
+    'gdf init defaults': short[what] ?? '',
     'back after 6 h': long[what] ?? '',
-    'fewerWakes: true': ungrouped[what] ?? '',
   }));
   printTable('An outage of a Region with seven caches', rows, [
     `One simulated run each, with a pager and a terminal of ${columns} columns. By default, the Region recovers 20 minutes after the restores.`,
@@ -44,11 +42,11 @@ const printOutage = async (): Promise<void> => {
   );
 };
 
-const measure = (fewerWakes: Scenario['fewerWakes'], recoversAfterMs: number): Promise<Row> =>
-  simulate({ fewerWakes }, (stage, gdf) => simulateOutage(stage, { gdf, recoversAfterMs }));
+const measure = (recoversAfterMs: number): Promise<Row> =>
+  simulate({}, (stage, gdf) => simulateOutage(stage, { gdf, recoversAfterMs }));
 
 const simulate = async (
-  settings: Pick<Scenario, 'fewerWakes' | 'ecsServices'>,
+  settings: Pick<Scenario, 'ecsServices'>,
   takeMeasurements: (stage: Stage, gdf: Gdf['run']) => Promise<Row>,
 ): Promise<Row> => {
   let row: Row = {};

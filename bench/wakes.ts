@@ -45,17 +45,9 @@ export const wakes = async (): Promise<void> => {
   for (const each of scenarios)
     rows.push({
       what: each.about,
-      'gdf init defaults': await countIncidents(each),
-      'without fewerWakes': await countIncidents({ ...each, fewerWakes: undefined }),
-      'with neither setting': await countIncidents({
-        ...each,
-        fewerWakes: undefined,
-        wakeOnCompositeAlarms: undefined,
-      }),
+      incidents: await countIncidents(each),
     });
-  printTable('Pager incidents', rows, [
-    `${seeds.length} simulated runs per row, with a pager. gdf init writes fewerWakes: 'grouped' and wakeOnCompositeAlarms: false.`,
-  ]);
+  printTable('Pager incidents', rows, [`${seeds.length} simulated runs per row, with a pager.`]);
 };
 
 /** Returns the distinct incident counts across the seeds. */

@@ -18,7 +18,6 @@ export default defineConfig({
   regions: ['us-east-1', 'us-west-2'],
   witness: 'eu-west-1',
   pageTo: ['on-call@example.com'],
-  fewerWakes: 'grouped',
   compact: true,
   datastores: {
     sessions: {

@@ -36,9 +36,8 @@ export default defineConfig({
           reachesOthers: true,
         },
       },
-      // The proxy needs no DNS record. It follows the key that `announcePrimary` keeps in the cache.
+      // The proxy needs no DNS record. It follows the key `failover:primary` in the cache.
       dns: 'none',
-      announcePrimary: true,
       preference: ['us-west-2', 'us-east-1'],
       policy: { automation: 'approve' },
       profile: 'fast',

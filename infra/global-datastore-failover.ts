@@ -7,6 +7,7 @@ import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
 import type { Config } from '../functions/contract/config.ts';
 import { names } from '../functions/contract/names.ts';
+import { hasDatastores } from '../functions/contract/protected-caches.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { AccessPolicies } from './constructs/access-policies.ts';
 import { addUnreportedAlarms } from './constructs/alarms/backups.ts';
@@ -57,8 +58,8 @@ export type GlobalDatastoreProps = Pick<Required<GlobalDatastoreFailoverProps>, 
  */
 export class GlobalDatastoreFailover extends Construct implements IConnectable {
   /**
-   * The `failover` workflow. Operators can also start it manually with `{"datastore": "<name>"}`. With `backupsOnly`,
-   * reading it throws an error.
+   * The `failover` workflow. Operators can also start it manually with `{"datastore": "<name>"}`. Reading it
+   * in a deployment without datastores throws an error.
    */
   readonly stateMachine!: StateMachine;
   /**
@@ -116,22 +117,23 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     this.journal = new Journal(this, 'Journal');
     const topics = createPagingTopics(this, context, props);
     [this.topic, this.pagerTopic, this.chatTopic] = [topics.plain, topics.pager, topics.chat];
-    const checksStoppedAlarm =
-      config.fewerWakes && topics.pager ? createChecksStoppedAlarm(this, { config, pager: topics.pager }) : undefined;
-    const page = createPageAction(topics, { ...config, delay: checksStoppedAlarm?.delay });
+    const checksStoppedAlarm = topics.pager
+      ? createChecksStoppedAlarm(this, { config, pager: topics.pager })
+      : undefined;
+    const page = createPageAction(topics, checksStoppedAlarm?.delay);
     const allow = createGrants(context, { journal: this.journal, topics });
 
     const touchCaches = listLocalDatastores(context).map(
       ([name, datastore]) =>
         new TouchCache(this, `TouchCache-${name}`, { context, name, datastore, kind: 'datastores' }),
     );
-    const stateMachine = config.backupsOnly
-      ? undefined
-      : new Workflow(this, 'Workflow', {
+    const stateMachine = hasDatastores(config)
+      ? new Workflow(this, 'Workflow', {
           context,
           name: names.stateMachine,
           tasks: (workflow) => createFailoverTasks(workflow, { context, allow }),
-        }).stateMachine;
+        }).stateMachine
+      : undefined;
     if (stateMachine) this.stateMachine = stateMachine;
     else makeStateMachineThrow(this);
     this.approval = hasApproval(context) ? addApproval(this, { context, allow }) : undefined;
@@ -165,11 +167,11 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
   }
 }
 
-/** The property keeps its released type. It is not enumerable, so that copying or printing the construct is safe. */
+/** The type excludes undefined, which most apps never see. The property is not enumerable, so that copying or printing the construct is safe. */
 const makeStateMachineThrow = (construct: Construct): void => {
   const get = (): never => {
     throw new Error(
-      `${construct.node.path}: there is no stateMachine with backupsOnly: use backup or restore, or remove the setting`,
+      `${construct.node.path}: there is no stateMachine in a deployment without datastores: use backup or restore`,
     );
   };
   Object.defineProperty(construct, 'stateMachine', { get, enumerable: false });

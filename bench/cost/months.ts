@@ -47,12 +47,12 @@ export const idleCache = async (): Promise<Usage> => {
 /**
  * The monthly usage of a deployment with a pager, no datastores, and this many caches as `gdf init` configures them.
  */
-export const idleOnlyCaches = (count: number, { backupsOnly = true } = {}): Promise<Usage> => {
+export const idleOnlyCaches = (count: number): Promise<Usage> => {
   const { account, regions, backups = {} } = configOf('backups');
   const copies = Object.values(backups).flatMap((cache) =>
     Array.from({ length: count }, (_, index) => cloneCache(cache, `c${index}`)),
   );
-  const config = { account, regions, pager: true, fewerWakes: true, backupsOnly, datastores: {} };
+  const config = { account, regions, pager: true, datastores: {} };
   return withMeteredWorld(defineConfig({ ...config, backups: Object.fromEntries(copies) }), monthWithBackups);
 };
 
@@ -115,7 +115,7 @@ const buildDatastoresConfig = (profile: Profile, count: number): Config => {
   const copies = Object.values(config.datastores).flatMap((datastore) =>
     Array.from({ length: count }, (_, index) => cloneDatastore(datastore, `s${index}`)),
   );
-  return defineConfig({ ...config, pager: true, fewerWakes: true, datastores: Object.fromEntries(copies) });
+  return defineConfig({ ...config, pager: true, datastores: Object.fromEntries(copies) });
 };
 
 const cloneDatastore = (datastore: Datastore, name: string): readonly [string, Datastore] => [

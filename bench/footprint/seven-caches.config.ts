@@ -61,8 +61,6 @@ export default defineConfig({
   pager: true,
   dashboard: true,
   runbook: 'https://wiki.example.com/failover',
-  wakeOnCompositeAlarms: false,
-  fewerWakes: true,
   approveInConsole: true,
   compact: true,
   datastores: {

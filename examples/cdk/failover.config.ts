@@ -14,7 +14,6 @@ export default defineConfig({
   witness: 'eu-west-1',
   pageTo: ['on-call@example.com'],
   pager: true,
-  fewerWakes: true,
   runbook: 'https://wiki.example.com/failover/runbook',
   approveInConsole: true,
   compact: true,

@@ -82,8 +82,8 @@ export const topics: Adapter<Topics> = (runtime) => {
     reportNotPaged,
     test: async (message) => {
       const messagesByChannel = formatAll(message);
-      const compositeMessages = config.fewerWakes ? [formatCompositeTest(getSendContext())] : [];
-      const results = await send({ ...messagesByChannel, pager: [...messagesByChannel.pager, ...compositeMessages] });
+      const compositeTest = formatCompositeTest(getSendContext());
+      const results = await send({ ...messagesByChannel, pager: [...messagesByChannel.pager, compositeTest] });
       return listChannels(runtime).map((channel) => {
         const failure = findFailure(results, channel);
         return { channel, failure: failure ? describeError(failure) : undefined };

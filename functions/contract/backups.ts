@@ -92,7 +92,7 @@ export const BackedUpCache = z.strictObject({
   clusterMode: z.boolean().optional(),
   every: Interval.default('1d'),
   at: TimeOfDay.optional(),
-  keep: z.number().int().min(1).max(100).default(2),
+  keep: z.number().int().min(1).max(100).default(7),
   flushedOnPurpose: z.boolean().optional(),
   restore: perRegion(Restore),
   access: Access,

@@ -42,20 +42,6 @@ export type ConfigInput = {
    */
   pager?: boolean | undefined;
   /**
-   * Whether the pager topic receives the `primary-down` and `replication-broken` alarms, which routine maintenance can
-   * trigger. If `false`, an incident is only opened when the outage or replication failure persists.
-   * @default true
-   */
-  wakeOnCompositeAlarms?: boolean | undefined;
-  /**
-   * Whether to avoid opening incidents for conditions that you already know about, such as a declined approval request
-   * or a recovering Region. The pager then receives the composite alarm `failover-checks-stopped` instead of
-   * `probe-ran`, so it must support composite alarms. With `'grouped'`, all backed-up caches in a failed Region also
-   * share one incident.
-   * @default false
-   */
-  fewerWakes?: boolean | 'grouped' | undefined;
-  /**
    * Adds the `failover-chat` topic to each Region, for Slack or Teams through Amazon Q Developer. The topic receives
    * every page.
    * @default false
@@ -85,12 +71,6 @@ export type ConfigInput = {
    * @default false
    */
   compact?: boolean | undefined;
-  /**
-   * Whether the stacks omit the failover workflow and its health checks and alarms, which only datastores need. Remove
-   * this setting when you add a datastore.
-   * @default false
-   */
-  backupsOnly?: boolean | undefined;
   /**
    * Up to 50 tags for the resources in the stacks, such as `{ team: 'payments' }`. Only the first nine are applied to a
    * `dns.takeover` health check. The tags also apply to restore test clusters. Any other restored cluster inherits the
@@ -178,8 +158,8 @@ type DatastoreInput = {
   plainParameters?: boolean | undefined;
   /**
    * Also announces the primary in the cache key `failover:primary`, so that clients can follow a failover without
-   * calling any AWS API. Upgrade every Region to 0.3.0 before you enable this.
-   * @default false
+   * calling any AWS API. Turn it off only if your applications cannot tolerate that key.
+   * @default true
    */
   announcePrimary?: boolean | undefined;
   /**
@@ -462,9 +442,9 @@ type BackedUpCacheInput = {
    */
   at?: string | undefined;
   /**
-   * The minimum number of complete backups to retain. Backups are retained for at least `keep` × `every` (two days by
+   * The minimum number of complete backups to retain. Backups are retained for at least `keep` × `every` (a week by
    * default). Retain enough backups to recover from data corruption that is not detected right away.
-   * @default 2
+   * @default 7
    */
   keep?: number | undefined;
   /**

@@ -55,7 +55,7 @@ export const Datastore = z.strictObject({
   profile: Profile.default('economy'),
   gameDays: GameDays.optional(),
   plainParameters: z.boolean().default(false),
-  announcePrimary: z.boolean().optional(),
+  announcePrimary: z.boolean().default(true),
   ecsServices: EcsServices.optional(),
 });
 export type Datastore = z.infer<typeof Datastore>;
@@ -73,8 +73,6 @@ export const Config = z.strictObject({
   witness: Region.optional(),
   pageTo: z.array(Address).default([]),
   pager: z.boolean().optional(),
-  wakeOnCompositeAlarms: z.boolean().optional(),
-  fewerWakes: z.literal([true, false, 'grouped']).optional(),
   chat: z.boolean().optional(),
   dashboard: z.boolean().optional(),
   approveInConsole: z.boolean().optional(),
@@ -84,7 +82,6 @@ export const Config = z.strictObject({
     .refine((value) => value === runbookPath || /^https?:\/\/[^\s#]+$/.test(value), 'expected a URL without #')
     .default(runbookPath),
   compact: z.boolean().optional(),
-  backupsOnly: z.boolean().optional(),
   tags: Tags.optional(),
   permissionsBoundary: PermissionsBoundary.optional(),
   logRetention: LogRetention.optional(),

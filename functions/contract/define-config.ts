@@ -52,8 +52,10 @@ export const defineConfig = (input: ConfigInput): Config => {
 
 const withSuggestion = (problem: ConfigProblem): ConfigProblem => {
   const { path, isUnknownKey } = problem;
-  const setting = isUnknownKey && suggestSetting(Config, path.slice(0, -1), String(path.at(-1)));
-  return setting ? { ...problem, expected: `no such member (did you mean ${setting}?)` } : problem;
+  if (!isUnknownKey) return problem;
+  const setting = suggestSetting(Config, path.slice(0, -1), String(path.at(-1)));
+  const hint = setting ? `did you mean ${setting}?` : 'is it misspelt? If you have just upgraded, see CHANGELOG.md';
+  return { ...problem, expected: `no such member (${hint})` };
 };
 
 /** Cross-checks every part that is valid on its own, so that one invalid part does not hide problems in the others. */
@@ -82,23 +84,11 @@ const findInconsistencies = (input: unknown, invalid: readonly z.core.$ZodIssue[
     !mayHideCache(invalid) && !cacheProblems.some(({ path }) => path[2] === 'replicationGroups');
   return [
     ...checkRegions(scope, { whole: validDatastores, backedUp, complete: areAllRegionsKnown }),
-    ...checkBackupsOnly(input),
     ...cacheProblems,
     ...checkTakeovers(validDatastores, backups),
     ...checkUnique(validDatastores),
   ];
 };
-
-const checkBackupsOnly = (input: unknown): readonly ConfigProblem[] =>
-  getProperty(input, 'backupsOnly') === true && Object.keys(Object(getProperty(input, 'datastores'))).length > 0
-    ? [
-        {
-          path: ['backupsOnly'],
-          expected: 'this setting to be removed, because a datastore needs the failover workflow',
-          actual: 'true',
-        },
-      ]
-    : [];
 
 /** An unknown top-level setting may be a misspelling of `backups`. */
 const mayHideCache = (invalid: readonly z.core.$ZodIssue[]): boolean =>

@@ -28,3 +28,7 @@ export const listServicesInRegion = (
     }
   return [...byName.values()];
 };
+
+/** Without a datastore, the stacks omit the failover workflow, and its health checks and alarms. */
+export const hasDatastores = ({ datastores }: Pick<Config, 'datastores'>): boolean =>
+  Object.keys(datastores).length > 0;

@@ -1,5 +1,4 @@
 import * as z from 'zod';
-import type { Config } from './config.ts';
 import { Instant, Region } from './region.ts';
 
 /**
@@ -20,6 +19,3 @@ export type SharedIncident = z.infer<typeof SharedIncident>;
 /** Whether a page opened its own incident, or relies on another. Absent if it did neither, or cannot share one. */
 export const IncidentRole = z.enum(['own', 'shared']);
 export type IncidentRole = z.infer<typeof IncidentRole>;
-
-export const sharesIncidents = ({ fewerWakes, pager }: Pick<Config, 'fewerWakes' | 'pager'>): boolean =>
-  fewerWakes === 'grouped' && Boolean(pager);

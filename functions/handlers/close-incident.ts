@@ -57,8 +57,8 @@ export const closeIncident =
     const { replicationGroups } = datastore;
     const dns = getDnsClientsAfterRun(state, datastore);
     const otherRegions = Object.keys(replicationGroups).filter((other) => other !== region);
-    const { fewerWakes, approveInConsole } = config;
-    const settings = { cooldownSeconds: datastore.policy.cooldown, fewerWakes, approveInConsole };
+    const { approveInConsole } = config;
+    const settings = { cooldownSeconds: datastore.policy.cooldown, approveInConsole };
     const suppressionReason = getRunSuppressionReason(state, outcome);
     if (suppressionReason)
       logSuppressedPage(ports, { datastore: run.datastore, about: 'run', reason: suppressionReason });

@@ -10,7 +10,7 @@ import type { Settings } from '../contract/settings.ts';
 import { getProbeIntervalMs } from '../decision/heartbeat.ts';
 import { startRun } from '../failover/io/start-run.ts';
 import { type CheckTrigger, isOnTime, isQueueDelivering, listChecksToQueue } from '../health/check-times.ts';
-import { checkOnce, type ProbeTarget } from '../health/io/probe.ts';
+import { checkOnce } from '../health/io/probe.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -68,12 +68,10 @@ const minPauseMs = 1_000;
 export const probe =
   (ports: HandlerPorts, { config, region, queueUrl }: Settings) =>
   async ({ scheduledAt, Records, looks: checkLimit }: z.infer<typeof Input>): Promise<{ looked: number }> => {
-    const { fewerWakes } = config;
     const datastores = listDatastoresInRegion(config, region).map(([name, datastore]) => ({
       localRegion: region,
       name,
       datastore,
-      fewerWakes,
     }));
     const fastDatastores = datastores.filter(({ datastore }) => datastore.profile === 'fast');
     if (Records) return countChecks(Records.flatMap(({ body }) => checkOnMessage(ports, fastDatastores, body)));
@@ -117,7 +115,7 @@ const queueChecks = async ({ clock, log, queue }: HandlerPorts, scheduledAt: str
 /** Never sends a message, and never fails, because SQS would redeliver the message when it is too late. */
 const checkOnMessage = (
   ports: HandlerPorts,
-  targets: readonly ProbeTarget[],
+  targets: readonly DatastoreContext[],
   body: string,
 ): readonly Promise<number>[] => {
   const dueAt = Date.parse(body);
@@ -130,7 +128,7 @@ const checkOnMessage = (
 /** Runs the checks unless the queue is known to be working, because an extra check costs little. */
 const checkUnlessQueued = async (
   ports: HandlerPorts,
-  target: ProbeTarget,
+  target: DatastoreContext,
   queueResult: Promise<boolean>,
 ): Promise<number> => {
   const startedAt = ports.clock.now().getTime();
@@ -145,7 +143,7 @@ const checkUnlessQueued = async (
 /** The checks run at fixed offsets from the start, so that a slow check does not delay the later ones. */
 const runCheckSeries = async (
   ports: HandlerPorts,
-  target: ProbeTarget,
+  target: DatastoreContext,
   { timer, maxChecks = 6, startedAt = ports.clock.now().getTime() }: SeriesOptions,
 ): Promise<number> => {
   const intervalMs = getProbeIntervalMs(target.datastore);
@@ -172,7 +170,7 @@ interface CheckOptions {
 }
 
 /** Resolves to the number of checks that were made: 1, or 0 after a failure. */
-const runCheck = async (ports: HandlerPorts, target: ProbeTarget, options: CheckOptions): Promise<number> => {
+const runCheck = async (ports: HandlerPorts, target: DatastoreContext, options: CheckOptions): Promise<number> => {
   try {
     await checkAndConfirm(ports, target, options);
     return 1;
@@ -184,7 +182,7 @@ const runCheck = async (ports: HandlerPorts, target: ProbeTarget, options: Check
 
 const checkAndConfirm = async (
   ports: HandlerPorts,
-  target: ProbeTarget,
+  target: DatastoreContext,
   { timer, mayRepeat }: CheckOptions,
 ): Promise<void> => {
   const startedAt = ports.clock.now().getTime();

@@ -125,7 +125,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     const datastores = localDatastores.filter(
       ([name]) => requestedDatastore === undefined || name === requestedDatastore,
     );
-    // With `backupsOnly`, this function may not write to the journal.
+    // Without datastores, this function may not write to the journal.
     if (datastores.length === 0) return {};
     const startedAt = ports.clock.now().getTime();
     const findings: PassFindings = { checks: new Map(), recoveries: [], remaining: new Map() };

@@ -6,7 +6,7 @@ import type { IncidentRole, SharedIncident } from '../contract/shared-incidents.
 import type { Cause } from './causes.ts';
 
 /*
- * With `fewerWakes: 'grouped'`, pages with the same cause share an incident. Everything here is pure.
+ * Pages with the same cause share an incident. Everything here is pure.
  *
  * Invariant: a page relies on another's incident only while that incident's lease is seen to be valid. Every pass
  * checks this again, and pages as soon as the evidence is missing.

@@ -11,8 +11,8 @@ import type { AppliedPass } from './pass.ts';
 type PassFindings = Pick<AppliedPass, 'problems' | 'observation' | 'state'>;
 
 /**
- * With `fewerWakes: 'grouped'`, the first page about the cache that a failover has replaced does not open an incident,
- * because operators know that it is down. If it stays down, the repeated page does.
+ * The first page about the cache that a failover has replaced does not open an incident, because operators know that
+ * it is down. If it stays down, the repeated page does.
  */
 export const withKnownCauses = (pass: PassFindings): readonly Problem[] =>
   pass.problems.map((problem) => {

@@ -54,7 +54,7 @@ export const isPreferredStandby = (observation: Observation, evidence: Evidence)
 /** Returns the page for an ongoing outage, or the reason that this pass does not send one. */
 export const planOngoingOutagePage = (
   pass: AppliedPass,
-  { outage, now, fewerWakes, approveInConsole, isCovered }: CurrentOutage,
+  { outage, now, approveInConsole, isCovered }: CurrentOutage,
 ): DuePage | SuppressionReason => {
   const { observation, assessment, state, retrigger, hasPublished } = pass;
   const { policy } = observation.datastore;
@@ -90,8 +90,7 @@ export const planOngoingOutagePage = (
   if (hasRunStarted) return 'RunWillPage';
   if (findSuccessorToPage(pass) || isCoveredByDifference(pass, since)) return 'OtherPageTells';
   const duePage =
-    planGameDayPage(pass, { outage, now, fewerWakes }) ??
-    buildOutagePage(pass, { outage, decision, now, approveInConsole });
+    planGameDayPage(pass, { outage, now }) ?? buildOutagePage(pass, { outage, decision, now, approveInConsole });
   if (typeof duePage === 'string') return duePage;
   const lacksIncident = duePage.page.opensIncident !== false && !isCovered && isEscalationDue(outage, now);
   if (escalatedAt !== undefined || lacksIncident) return { ...duePage, opensNewIncident: true };
@@ -102,8 +101,7 @@ export const planOngoingOutagePage = (
   if (duePage.page.kind === 'held' && isUnchanged && wasFailurePaged(outage, now)) return 'FailurePaged';
   const isDue = getExtraObservations(observation, assessment).isDeleted ? isDeletionPageDue : isPageDue;
   if (!isDue(outage, duePage.topic, now)) return 'AlreadyPaged';
-  const isQuiet =
-    fewerWakes && duePage.page.kind === 'held' && isAwaitingNextRequest(observation, { decision, outage });
+  const isQuiet = duePage.page.kind === 'held' && isAwaitingNextRequest(observation, { decision, outage });
   return isQuiet ? { ...duePage, page: { ...duePage.page, opensIncident: false } } : duePage;
 };
 
@@ -150,7 +148,7 @@ const shouldTakeOver = ({ observation, assessment: { evidence, health } }: Appli
  * Returns the page for a primary whose writes are paused by a game day. The Region that runs the game day opens the
  * incident. If the outage outlasts the pause, this Region opens one too.
  */
-const planGameDayPage = (pass: AppliedPass, { outage, now, fewerWakes }: CurrentOutage): DuePage | undefined => {
+const planGameDayPage = (pass: AppliedPass, { outage, now }: CurrentOutage): DuePage | undefined => {
   const { gameDayPause: pause } = pass.causes;
   if (!pause || !isGameDayPausing(pause, now)) return undefined;
   const { name: datastore, localRegion: region } = pass.observation;
@@ -162,7 +160,7 @@ const planGameDayPage = (pass: AppliedPass, { outage, now, fewerWakes }: Current
     availability,
     gameDay: { pause, now },
   });
-  return { topic: 'held:GameDay', page: fewerWakes ? { ...page, opensIncident: false } : page };
+  return { topic: 'held:GameDay', page: { ...page, opensIncident: false } };
 };
 
 /**

@@ -40,8 +40,7 @@ export const mayBeReplacedUndetected = (observation: Observation): boolean => {
   );
 };
 
-const mayFence = ({ datastore, automation }: Observation): boolean =>
-  datastore.announcePrimary === true && mayAct(automation);
+const mayFence = ({ datastore, automation }: Observation): boolean => datastore.announcePrimary && mayAct(automation);
 
 /**
  * Returns the successor that must be paged, because this Region's cache may still accept writes and this pass will not

@@ -5,6 +5,7 @@ import { StepFunctionsStartExecution } from 'aws-cdk-lib/aws-scheduler-targets';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
+import { hasDatastores } from '../../functions/contract/protected-caches.ts';
 import { addBackupAgeAlarms } from './alarms/backups.ts';
 import type { Paging } from './alarms/common.ts';
 import { addMonitorHealthAlarm } from './alarms/monitor-health.ts';
@@ -71,8 +72,8 @@ export class Backups extends Construct {
 
     const createRole = () =>
       new Role(new Construct(this, 'Schedules'), 'Role', { assumedBy: createSchedulerPrincipal(context) });
-    // All scheduler roles trust the same principal. Stacks without `backupsOnly` keep the role that was released.
-    const sharedResources = context.config.backupsOnly ? Shared.of(this) : undefined;
+    // Moving these statements to the shared role would interrupt the schedules during an update of a deployed stack.
+    const sharedResources = hasDatastores(context.config) ? undefined : Shared.of(this);
     const role = sharedResources?.role('Schedules', createRole) ?? createRole();
     for (const { name, cache, touchCache } of caches) {
       // The first backup starts as soon as its schedule exists, and `TouchCache` counts its keys. Without the role's

@@ -33,7 +33,7 @@ export const addFailoverMonitors = (
 
 /**
  * Adds the function and the alarm that gdf expects in every Region. Both have fixed names, so they must have the same
- * construct IDs as above. Otherwise, removing `backupsOnly` would try to create them a second time.
+ * construct IDs as above. Otherwise, adding a datastore would try to create them a second time.
  */
 export const addBackupsOnlyMonitors = (scope: Construct, { context, allow, page }: MonitorProps): OperationalAlarms => {
   new OnDemandReconcile(scope, 'Reconcile', { context, allow });

@@ -69,7 +69,7 @@ export class Reconcile extends Construct {
 }
 
 /**
- * With `backupsOnly`, there is nothing to reconcile, so the function has no schedule. It sends test pages and
+ * Without datastores, there is nothing to reconcile, so the function has no schedule. It sends test pages and
  * reports open incidents to the other Regions. gdf reads the journal's name and the configuration's hash from its
  * environment.
  */

@@ -14,7 +14,7 @@ export interface View {
   readonly name: string;
   /** Whether this is a cache under `backups`. */
   readonly isCache: boolean;
-  readonly settings: PlainParameterSettings & Pick<Datastore, 'dns' | 'announcePrimary'>;
+  readonly settings: PlainParameterSettings & Pick<Datastore, 'dns'> & Partial<Pick<Datastore, 'announcePrimary'>>;
   /** The cluster that clients must use. Undefined if none accepts writes. */
   readonly primary: Primary | undefined;
   /** The Regions that are up. */

@@ -128,9 +128,7 @@ test('gdf init selects the only simple DNS record for the primary despite thrott
   });
   expect(status).toBe(0);
   expect(written).toMatch(/functionMemory: 1769,.*record: 'sessions.example.internal'.*announcePrimary: true,/s);
-  expect(written).toMatch(
-    /wakeOnCompositeAlarms: false,.*fewerWakes: 'grouped',.*approveInConsole: true,.*compact: true,/s,
-  );
+  expect(written).toMatch(/approveInConsole: true,.*compact: true,/s);
   for (const line of [
     /witness: 'us-east-2'/,
     /TTL is not changed, .* up to 60 s to follow a failover/,
@@ -152,7 +150,7 @@ test('gdf init lists what the deployed configuration protects but the new one do
   expect(status).toBe(0);
   expect(err).toMatch(/already deployed in us-east-1, us-west-2\..*\n.*no longer be protected: carts, catalog\.\n/);
   expect(err).not.toContain('gdf deploy');
-  expect(written).not.toMatch(/announcePrimary|approveInConsole|wakeOnCompositeAlarms|fewerWakes|compact/);
+  expect(written).not.toMatch(/approveInConsole|compact/);
   expect(err).toMatch(/Could not read the configuration of the unnamed deployment.*including compact/s);
 });
 

@@ -37,7 +37,6 @@ test('a deployed cache keeps its name and settings when a similar cache and a da
   const { config } = await init({ regions: grown, ...deployment }, ['--all', ...toAway, '--page-to', 'b@example.com']);
   expect(defineConfig(config)).toMatchObject({
     compact: true,
-    fewerWakes: 'grouped',
     pageTo: ['a@example.com', 'b@example.com'],
     datastores: { sessions: {} },
     backups: { 'catalog-live': { replicationGroups: { [home]: 'catalog-live' } }, 'catalog-use1': {} },

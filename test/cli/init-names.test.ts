@@ -134,7 +134,6 @@ test('the costs that gdf init prints match the measurements', () => {
   const near = (figures: number[]) => figures.map((usd) => expect.closeTo(usd, 0.9));
   expect(figuresIn('| `fast`, which')).toEqual(near([1, 10, 39].map((count) => estimateMonthlyUsd(count, 0))));
   expect(figuresIn('Without a datastore')).toEqual(near([1, 5].map((count) => estimateMonthlyUsd(0, count))));
-  expect(figuresIn('Without `backupsOnly`')).toEqual([monthlyUsd.unusedFailover]);
   expect(figuresIn('| a cache under').slice(1)).toEqual([monthlyUsd.cache.further, monthlyUsd.gigabyte]);
 });
 

@@ -40,7 +40,6 @@ export const fileFor = (prefix: string, settings: object = {}): Config => {
     account: demo.account,
     regions: [home, away],
     compact: true,
-    backupsOnly: true,
     datastores: {},
     backups: { catalog: { ...demo.backups?.catalog, every: '1d', keep: 30, replicationGroups, ...settings } },
   });

@@ -62,7 +62,7 @@ test.each<[string, (id: string) => Answer, RegExp]>([
 });
 
 test.each([
-  ['sessions', { announcePrimary: undefined }, 'set announcePrimary: true'],
+  ['sessions', { announcePrimary: false }, 'set announcePrimary: true'],
   ['sessions', { access: { tls: true, auth: { iam: { user: 'failover' } } } }, 'sign a token for each member'],
   ['sessions', { clusterMode: true }, 'is in cluster mode'],
   ['catalog', {}, 'restart your service'],

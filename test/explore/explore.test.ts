@@ -68,7 +68,6 @@ const provenFirst: Sequence = {
 /** A Region with three caches goes down. An operator restores them in two attempts and later fails them back. */
 const lostRegion: Sequence = {
   automation: 'approve',
-  fewerWakes: 'grouped',
   before: [
     {
       steps: [{ ...step('region-down'), region: 0 }, step('ctrl-c/starting/retry-later')],

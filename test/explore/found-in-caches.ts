@@ -349,7 +349,6 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
         chapter(16, step('cache-down', inUse), step('restore-empty', inUse)),
       ),
       dns: 'none',
-      fewerWakes: true,
     },
   },
   {
@@ -361,8 +360,6 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
         automation: 'auto',
         dns: 'none',
         deployment: 'staging',
-        wakeOnCompositeAlarms: false,
-        fewerWakes: 'grouped',
       },
       // The order of the two restores depends on all these settings.
       answers: {
@@ -385,7 +382,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
           step('stop-move/kill/restoring/retry-later', other, { of: 'sessions' }),
         ),
       ),
-      ...{ deployment: 'staging', fewerWakes: 'grouped', ecsServices: true },
+      ...{ deployment: 'staging', ecsServices: true },
     },
   },
   {

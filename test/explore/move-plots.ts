@@ -11,8 +11,6 @@ import { interruptionActs } from './restore-acts.ts';
 import type { Chapter, Step } from './sequence.ts';
 import { serviceActs } from './service-acts.ts';
 
-type MoveDraw = Omit<Draw, 'isGrouped'>;
-
 /** The share of a configuration's stories that are about `gdf move`. */
 export const getShareOfMoves = (config: Config): number => {
   const [datastores, caches] = [Object.values(config.datastores), cachesWithClients(config)];
@@ -21,7 +19,7 @@ export const getShareOfMoves = (config: Config): number => {
 };
 
 /** An exercise, a failback, a split that is paged, or an outage after a move. Most are followed by a clean-up. */
-export const moveChapters = (draw: MoveDraw): readonly Chapter[] => {
+export const moveChapters = (draw: Draw): readonly Chapter[] => {
   const plots = [
     [move, cleanUpAndMove],
     [move, cleanUpAndMove],
@@ -37,34 +35,34 @@ export const moveChapters = (draw: MoveDraw): readonly Chapter[] => {
 };
 
 /** After an outage, the operator frees the original ID and moves home. The first clean-up comes too early. */
-export const wayHomeChapters = (draw: MoveDraw): readonly Chapter[] =>
+export const wayHomeChapters = (draw: Draw): readonly Chapter[] =>
   [outage, cleanUp, cleanUpAndMove].map((chapter) => chapter(draw));
 
 /** With the pause between chapters, the old clusters are then idle for just over 15 minutes. */
 const afterMove = { lastsMinutes: 4, onCall: 'follows' } as const;
 
-const move = (draw: MoveDraw): Chapter => ({ ...afterMove, steps: moveSteps(draw, { table: moveActs, minute: 1 }) });
+const move = (draw: Draw): Chapter => ({ ...afterMove, steps: moveSteps(draw, { table: moveActs, minute: 1 }) });
 
-const failBack = (draw: MoveDraw): Chapter => ({
+const failBack = (draw: Draw): Chapter => ({
   ...afterMove,
   steps: moveSteps(draw, { table: [...moveActs, moveAsAdvised], minute: 1 }),
 });
 
-const cleanUp = (draw: MoveDraw): Chapter => ({ steps: cleanupSteps(draw), lastsMinutes: 3, onCall: 'follows' });
+const cleanUp = (draw: Draw): Chapter => ({ steps: cleanupSteps(draw), lastsMinutes: 3, onCall: 'follows' });
 
-const cleanUpAndMove = (draw: MoveDraw): Chapter => ({
+const cleanUpAndMove = (draw: Draw): Chapter => ({
   ...afterMove,
   steps: [...cleanupSteps(draw), ...moveSteps(draw, { table: moveActs, minute: oneOf([2, 9, 9], draw.dice) })],
 });
 
-const outage = (draw: MoveDraw): Chapter => ({
+const outage = (draw: Draw): Chapter => ({
   steps: [stepAt(draw, [getAct('region-down')], { region: 0 }), stepAt(draw, [restoreAll], { seconds: 360 })],
   lastsMinutes: 10,
   onCall: 'approves',
 });
 
 /** One datastore or cache moves alone. */
-const split = (draw: MoveDraw): Chapter => {
+const split = (draw: Draw): Chapter => {
   const of = anyName(draw);
   const alone = getAct(of in draw.config.datastores ? 'switchover' : 'restore-fresh');
   return {
@@ -74,7 +72,7 @@ const split = (draw: MoveDraw): Chapter => {
   };
 };
 
-const moveSteps = (draw: MoveDraw, { table, minute }: { table: readonly Act[]; minute: number }): readonly Step[] => {
+const moveSteps = (draw: Draw, { table, minute }: { table: readonly Act[]; minute: number }): readonly Step[] => {
   const { dice } = draw;
   const during = (acts: readonly Act[]): Step => {
     const after = oneOf<Moment>(['the beginning', 'the beginning', 'a promotion was called', 'it was published'], dice);
@@ -90,19 +88,19 @@ const moveSteps = (draw: MoveDraw, { table, minute }: { table: readonly Act[]; m
   ];
 };
 
-const cleanupSteps = (draw: MoveDraw): readonly Step[] => [
+const cleanupSteps = (draw: Draw): readonly Step[] => [
   stepAt(draw, cleanupActs, { seconds: 30 }),
   ...sometimes(draw, 0.3, stepAt(draw, cleanupStops)),
   ...sometimes(draw, 0.15, stepAt(draw, outages, { region: oneOf([0, 1], draw.dice), minutes: 2 })),
 ];
 
-const sometimes = ({ dice }: MoveDraw, share: number, step: Step): readonly Step[] => (dice() < share ? [step] : []);
+const sometimes = ({ dice }: Draw, share: number, step: Step): readonly Step[] => (dice() < share ? [step] : []);
 
-const anyName = ({ config, dice }: MoveDraw): string =>
+const anyName = ({ config, dice }: Draw): string =>
   oneOf([...Object.keys(config.datastores), ...cachesWithClients(config)], dice);
 
 /** By default, the step comes first, and targets the Region that clients do not use. */
-const stepAt = (draw: MoveDraw, table: readonly Act[], more: Partial<Step> = {}): Step => ({
+const stepAt = (draw: Draw, table: readonly Act[], more: Partial<Step> = {}): Step => ({
   ...draw.stepOf(table, more.of ?? anyName(draw)),
   ...{ after: 'the beginning', seconds: 0, region: 1, minutes: 0 },
   ...more,

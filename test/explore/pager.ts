@@ -63,7 +63,7 @@ export const isDeadMansSwitch = ({ key, state }: Pick<Alert, 'key' | 'state'>): 
   key.includes('probe-ran') || (/(caches|services)-unwatched/.test(key) && state === 'INSUFFICIENT_DATA');
 
 /**
- * With `fewerWakes`, this alarm replaces the dead man's switches in the pager. A recovering Region must not trigger it.
+ * This alarm replaces the dead man's switches in the pager. A recovering Region must not trigger it.
  */
 export const isDelayedSwitch = ({ key }: Pick<Alert, 'key'>): boolean => key.endsWith('checks-stopped');
 

@@ -112,15 +112,13 @@ export interface SequenceRun {
  */
 export const play = async (sequence: Sequence, world: World): Promise<SequenceRun> => {
   let stories: readonly Story[] = [];
-  const { automation, separation, dns, wakeOnCompositeAlarms, fewerWakes, deployment, ecsServices, answers } = sequence;
+  const { automation, separation, dns, deployment, ecsServices, answers } = sequence;
   // `auto` needs two confirmations, which the default configuration does not have.
   const policy = { ...(!isDefault(world.shape) && { automation }), ...(separation && { separation }) };
   const runRecord = await inWorld(
     {
       ...world,
       channels: true,
-      wakeOnCompositeAlarms,
-      fewerWakes,
       compact: sequence.compact,
       deployment,
       ecsServices,

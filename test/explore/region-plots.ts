@@ -11,7 +11,6 @@ import type { Chapter, Step } from './sequence.ts';
 export interface Draw {
   readonly config: Config;
   readonly dice: () => number;
-  readonly isGrouped: boolean;
   /** A random step that fits a cache. */
   readonly stepOf: (table: readonly Act[], cache: string) => Step;
 }
@@ -27,7 +26,7 @@ export const lostRegionChapters = (draw: Draw): readonly Chapter[] => {
 };
 
 const loss = (draw: Draw): Chapter => {
-  const { dice, isGrouped } = draw;
+  const { dice } = draw;
   const [isDeadBefore, returnsEarly] = [dice() < 0.2, dice() < 0.25];
   const lostAt = isDeadBefore ? oneOf([1, 3, 6], dice) : 0;
   const minutes = returnsEarly ? oneOf([4, 5, 8], dice) : 0;
@@ -40,10 +39,7 @@ const loss = (draw: Draw): Chapter => {
       stepAt(draw, dark, { minute: lostAt, minutes }),
       ...sometimes(returnsEarly ? 0.6 : 0, stepAt(draw, dark, { minute: minutes + after(1, 2, 5) })),
       ...sometimes(0.6, stepAt(draw, ctrlCActs)),
-      ...sometimes(
-        isGrouped ? 0.3 : 1,
-        stepAt(draw, [restoreAll, restoreAll, restoreByName, emptyAll], { minute: after(2, 4, 4, 7) }),
-      ),
+      ...sometimes(0.3, stepAt(draw, [restoreAll, restoreAll, restoreByName, emptyAll], { minute: after(2, 4, 4, 7) })),
       ...sometimes(
         0.5,
         stepAt(draw, watchFaults, {

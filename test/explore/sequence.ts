@@ -58,8 +58,6 @@ export interface Sequence extends Chapter {
   readonly automation: 'auto' | 'approve';
   /** No datastore or cache has a DNS record. */
   readonly dns?: 'none';
-  readonly wakeOnCompositeAlarms?: false;
-  readonly fewerWakes?: true | 'grouped';
   readonly compact?: true;
   /** Each Region has an ECS service, which lists every datastore and cache. */
   readonly ecsServices?: true;
@@ -110,10 +108,10 @@ const drawSequence = (draw: Draw): Sequence => {
   const { config, dice } = draw;
   // Most stories give each function its own role, so that a step that lacks a permission is denied.
   const layout = dice() < 0.3 ? { compact: true as const } : {};
-  const grouped = withGrouping({ ...generatePlainSequence(draw), ...layout }, draw);
+  const drawn = withLostRegion({ ...generatePlainSequence(draw), ...layout }, draw);
   const shareOfMoves = getShareOfMoves(config);
-  if (shareOfMoves > 0 && dice() < shareOfMoves) return withServerless(withMoves(grouped, draw), draw);
-  const sequence = withServerless(grouped, draw);
+  if (shareOfMoves > 0 && dice() < shareOfMoves) return withServerless(withMoves(drawn, draw), draw);
+  const sequence = withServerless(drawn, draw);
   const isListed = Object.values({ ...config.datastores, ...config.backups }).some(hasServices);
   return isListed || dice() < 0.25 ? withServices(sequence, draw) : sequence;
 };
@@ -141,7 +139,7 @@ const drawWithFixedHost = (draw: Draw): Sequence => {
     .slice(0, 3)
     .map((each) => ({ ...each, steps: each.steps.filter(({ act }) => !omitted.includes(act)) }));
   return {
-    ...{ automation: 'approve', dns: 'none', compact: true, fewerWakes: 'grouped', wakeOnCompositeAlarms: false },
+    ...{ automation: 'approve', dns: 'none', compact: true },
     ...(usual.answers && { answers: usual.answers }),
     fixedHost: oneOf<Owner>(['follows', 'follows', 'overlooks', 'forgets-worker', 'forgets-job'], dice),
     before: chapters.slice(0, -1),
@@ -149,21 +147,18 @@ const drawWithFixedHost = (draw: Draw): Sequence => {
   };
 };
 
-/**
- * Most multi-cache stories use grouped paging, and most lose their Region. Other stories use that level occasionally.
- */
-const withGrouping = (sequence: Sequence, draw: Draw): Sequence => {
+/** Most stories with several caches lose their Region. */
+const withLostRegion = (sequence: Sequence, draw: Draw): Sequence => {
   const { config, dice } = draw;
-  const isGrouped = hasSeveralCaches(config) ? dice() < 0.85 : sequence.fewerWakes === true && dice() < 0.5;
-  const paged: Sequence = isGrouped ? { ...sequence, fewerWakes: 'grouped' } : sequence;
-  if (!hasSeveralCaches(config) || dice() < 0.1) return paged;
+  if (!hasSeveralCaches(config) || dice() < 0.1) return sequence;
   const lacksDns = sequence.dns === 'none';
   const chapters = lostRegionChapters({
-    ...{ config, dice, isGrouped },
+    config,
+    dice,
     stepOf: (table, datastore) => stepOf(table, { ...draw, datastore, lacksDns }),
   });
   // The readiness check would only take the Region down again an hour later.
-  const { readinessOf: _, ...settings } = paged;
+  const { readinessOf: _, ...settings } = sequence;
   return { ...settings, before: chapters.slice(0, -1), ...chapters.at(-1) };
 };
 
@@ -245,9 +240,7 @@ const generatePlainSequence = (draw: Draw): Sequence => {
     before: chapters.slice(0, -1),
     ...(chapters.at(-1) as Chapter),
     ...(dice() < 0.3 && { readinessOf: originalOf({ config, datastore: favourite }) ?? favourite }),
-    ...(dice() < 0.5 && { wakeOnCompositeAlarms: false }),
     ...(dice() < 0.5 && { deployment: 'staging' }),
-    ...(dice() < 0.5 && { fewerWakes: true }),
   };
 };
 

@@ -1,9 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { Stack } from 'aws-cdk-lib';
-import { defineConfig } from '../../functions/contract/define-config.ts';
 import { GlobalDatastoreFailover } from '../../infra/index.ts';
 import { initOneCache } from '../cli/first-deployment.ts';
-import { configOf } from '../simulation/assembly/shapes.ts';
 import { synthesise, templatesOf } from './synthesised.ts';
 
 const config = await initOneCache();
@@ -20,11 +18,5 @@ test('reading stateMachine explains why there is none', () => {
     templatesOf(
       (app) => new GlobalDatastoreFailover(new Stack(app, 'App', { env }), 'Failover', { config }).stateMachine,
     ),
-  ).toThrow(/^App\/Failover: there is no stateMachine with backupsOnly: .*$/);
-});
-
-test('with a datastore, backupsOnly is rejected in one line', () => {
-  expect(() => defineConfig({ ...configOf('backups'), backupsOnly: true })).toThrow(
-    /^backupsOnly: expected this setting to be removed.*$/,
-  );
+  ).toThrow(/^App\/Failover: there is no stateMachine in a deployment without datastores: .*$/);
 });

@@ -48,7 +48,7 @@ const ecsServices = Object.fromEntries(regions.map((region) => [region, [{ clust
 /** The demo with every component that has a fixed name or its own grant. */
 export const everyPart: Config = {
   ...demo,
-  ...{ pager: true, fewerWakes: true, chat: true, dashboard: true, approveInConsole: true },
+  ...{ pager: true, chat: true, dashboard: true, approveInConsole: true },
   datastores: {
     sessions: { ...sessions, ...withSecret, ecsServices, policy: { ...sessions.policy, separation: 'approve' } },
   },

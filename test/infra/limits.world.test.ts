@@ -32,7 +32,6 @@ test('the documented number of datastores fits the CloudFormation, IAM and Lambd
     ...many,
     datastores: Object.fromEntries(datastores),
     pager: true,
-    fewerWakes: true,
     chat: true,
     dashboard: true,
     approveInConsole: true,
@@ -80,7 +79,7 @@ const manyCaches = Array.from({ length: stackCapacity.backups }, (_, index) => {
   const kind = ([undefined, 'serverless', 'node'] as const)[index % 3];
   return [`c${index}`.padEnd(24, 'x'), cacheOf(kind, `c${index}`.padEnd(36, 'x'))] as const;
 });
-const onlyCaches = { ...demo, witness: undefined, pager: true, fewerWakes: 'grouped', datastores: {} } as const;
+const onlyCaches = { ...demo, witness: undefined, pager: true, datastores: {} } as const;
 const iam = { tls: true, auth: { iam: { user: 'failover' } } };
 const longNames = manyDatastores(documented, { nameLength: 40, access: iam, hasTakeover: true });
 

@@ -14,7 +14,7 @@ describe.each([
   ['IAM authentication and a key', namesWithCapitals],
   ['each kind of cache', everyKind],
   ['compact', { ...everyPart, backups: everyKind.backups, compact: true }],
-  ['backupsOnly', { ...everyPart, witness: undefined, datastores: {}, compact: true, backupsOnly: true }],
+  ['no datastores', { ...everyPart, witness: undefined, datastores: {}, compact: true }],
 ])('%s', (_, config) => {
   const add = (app: App): void => {
     addFailoverStacks(app, config);

@@ -87,8 +87,6 @@ const grantedBy = ({
   policy: { separation } = {},
   takeover,
   channels,
-  wakeOnCompositeAlarms,
-  fewerWakes,
   compact,
   gameDays,
   ecsServices,
@@ -97,8 +95,6 @@ const grantedBy = ({
 }: Setting): Setting => ({
   profile,
   ...(channels && { channels }),
-  ...(wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms }),
-  ...(fewerWakes && { fewerWakes }),
   ...(compact && { compact }),
   ...(gameDays && { gameDays }),
   ...(ecsServices && { ecsServices }),

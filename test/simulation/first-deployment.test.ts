@@ -23,10 +23,10 @@ test('what gdf init writes opens no incident in two hours, unless an unchanged s
   expect(await listFirstIncidents(withUnchangedService(config))).toHaveLength(2);
 });
 
-const backupsOnly = { shape: 'caches', compact: true, fewerWakes: 'grouped' } as const;
+const onlyCaches = { shape: 'caches', compact: true } as const;
 
 test('without the stacks, gdf says so instead of advising a longer timeout', () =>
-  told(backupsOnly, async (stage, gdf) => {
+  told(onlyCaches, async (stage, gdf) => {
     for (const region of stage.regions) stage.functions.remove(region, 'Reconcile');
     for (const command of ['status', 'status catalog', 'ready', 'ready catalog']) {
       const { text } = await gdf(`gdf ${command}`);
@@ -35,8 +35,8 @@ test('without the stacks, gdf says so instead of advising a longer timeout', () 
     }
   }));
 
-test('with backupsOnly, gdf reads the journal and sends test pages', () =>
-  told(backupsOnly, async (stage, gdf) => {
+test('without datastores, gdf reads the journal and sends test pages', () =>
+  told(onlyCaches, async (stage, gdf) => {
     await backUpAll(stage, gdf);
     for (const command of ['restore --all --test', 'status', 'status catalog', 'ready', 'report catalog --json'])
       expect(await gdf(`gdf ${command}`)).toMatchObject({
@@ -48,8 +48,8 @@ test('with backupsOnly, gdf reads the journal and sends test pages', () =>
     );
   }));
 
-test('with backupsOnly, a stopped schedule of WatchCaches opens an incident', () =>
-  told(backupsOnly, async (stage, gdf) => {
+test('without datastores, a stopped schedule of WatchCaches opens an incident', () =>
+  told(onlyCaches, async (stage, gdf) => {
     await backUpAll(stage, gdf);
     await stage.advance(10 * minuteMs);
     stage.functions.setSchedule(away, 'WatchCaches', false);
@@ -62,7 +62,6 @@ test('13 datastores create their parameters within the AWS quotas, without a pag
   told({ shape: 'many', ecsServices: true, prepare: limitByQuotas }, async ({ advance, config, of, see }) => {
     await advance(3 * minuteMs);
     const subjects = see.pages().map(({ detail }) => String(detail?.subject));
-    // Without `fewerWakes`, this alarm fires after any first deployment.
-    expect(subjects.filter((subject) => !subject.includes('probe-ran'))).toEqual([]);
+    expect(subjects).toEqual([]);
     expect(Object.keys(config.datastores).filter((name) => !of(name).see.published(away))).toEqual([]);
   }));

@@ -46,11 +46,6 @@ test('a Region outage is one incident until its last cache is restored, and its 
     expect(mailed).toContainEqual(expect.stringMatching(/^ALARM: catalog in us-west-2/));
   }));
 
-test('without the level, each cache opens its own incident', () =>
-  told({ ...grouped, fewerWakes: true }, async (stage) => {
-    expect(named(await collectIncidents(stage, lose))).toEqual(oneEach);
-  }));
-
 test('a second Region outage opens a new incident, as does a cache that is dead when the Region recovers', () =>
   told(grouped, async (stage) => {
     const incidents = await collectIncidents(stage, async () => {
@@ -147,26 +142,20 @@ test('one incident opens each time that MeasureBackups stops, is denied the back
     expect(incidents.find(({ key }) => key.endsWith('unmeasured'))?.at).toBeGreaterThan(failingFrom);
   }));
 
-test.each([
-  ['grouped', ['AutomationOff']],
-  [true, ['AutomationOff', 'NotFollowing', 'StandbyDown']],
-] as const)(
-  'with fewerWakes %s, a failover from a dead cache while automation is paused opens incidents for %j',
-  (fewerWakes, expected) =>
-    told({ ...initDefaults, shape: 'two', fewerWakes }, async (stage, gdf) => {
-      const wokenIn = async (play: () => Promise<void>) =>
-        (await collectIncidents(stage, play)).map(({ key }) => key.split('/').at(-1)).sort();
-      await gdf('gdf pause sessions --reason maintenance');
-      stage.caches.kill(home);
-      await stage.advance(6 * minute);
-      const afterFailover = await wokenIn(async () => {
-        await gdf(`gdf failover sessions --override TooFewConfirmations --expected-primary ${home} --reason dead`);
-        await stage.advance(8 * minute);
-      });
-      expect(afterFailover).toEqual(expected);
-      if (fewerWakes === 'grouped') expect(await wokenIn(() => stage.advance(60 * minute))).toContain('NotFollowing');
-    }),
-);
+test('a failover from a dead cache while automation is paused opens one incident, and another after an hour', () =>
+  told({ ...initDefaults, shape: 'two' }, async (stage, gdf) => {
+    const wokenIn = async (play: () => Promise<void>) =>
+      (await collectIncidents(stage, play)).map(({ key }) => key.split('/').at(-1)).sort();
+    await gdf('gdf pause sessions --reason maintenance');
+    stage.caches.kill(home);
+    await stage.advance(6 * minute);
+    const afterFailover = await wokenIn(async () => {
+      await gdf(`gdf failover sessions --override TooFewConfirmations --expected-primary ${home} --reason dead`);
+      await stage.advance(8 * minute);
+    });
+    expect(afterFailover).toEqual(['AutomationOff']);
+    expect(await wokenIn(() => stage.advance(60 * minute))).toContain('NotFollowing');
+  }));
 
 test('without peering, caches that end up in different Regions open one incident, but only once both Regions respond', () =>
   told({ ...grouped, ecsServices: true }, async (stage, gdf) => {

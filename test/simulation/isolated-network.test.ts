@@ -86,7 +86,7 @@ test('a lost cluster is restored at home, with or without a spare, and no advice
   }));
 
 test('a batch creates every cluster, and moves only the clients that can reach theirs', () =>
-  told({ shape: 'isolated-caches', fewerWakes: 'grouped' }, async (stage, gdf) => {
+  told({ shape: 'isolated-caches' }, async (stage, gdf) => {
     shortenDelays(stage);
     await backUpAll(stage, gdf);
     expect((await gdf('gdf ready')).text).toMatch(/catalog, legacy: The network in us-west-2 is isolated/);

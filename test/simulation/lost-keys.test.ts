@@ -30,11 +30,8 @@ test.each([
   expect(accepted).toEqual(matching(/ALARM\/\S+ resolved/));
 });
 
-test.each([
-  ['the cache had a replica', { shape: 'spares' }],
-  ['incidents are not shared', { shape: 'lone-node', fewerWakes: undefined }],
-] as const)('a loss after an outage opens a second incident if %s', async (_, setting) => {
-  expect(await play(setting, replaceNodes)).toEqual(matching(/ALARM resolved/, /EMPTIED\/\S+ open/));
+test('a loss after an outage opens a second incident if the cache had a replica', async () => {
+  expect(await play({ shape: 'spares' }, replaceNodes)).toEqual(matching(/ALARM resolved/, /EMPTIED\/\S+ open/));
 });
 
 test.each([1, 20])('the incident of a loss does not hide an outage %i min later', async (minutes) => {

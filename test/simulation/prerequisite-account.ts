@@ -80,7 +80,7 @@ export const buildAccount = () => {
     subnetGroups: Object.fromEntries(regions.map((region) => [getNames(region).subnetGroup, listSubnets(region)])),
     clusters: Object.fromEntries(Object.keys(backups).map((id) => [id, placement])),
   };
-  const config = defineConfig({ account: '111122223333', regions, backupsOnly: true, datastores: {}, backups });
+  const config = defineConfig({ account: '111122223333', regions, datastores: {}, backups });
   return { config, vpcs, secrets: [] };
 };
 

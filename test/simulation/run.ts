@@ -32,8 +32,6 @@ export const play = async (options: SimulationOptions): Promise<SimulationRun> =
     ...(policy && { policy }),
     ...(takeover && { takeover }),
     ...(channels && { channels }),
-    ...(scenario.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
-    ...(scenario.fewerWakes && { fewerWakes: scenario.fewerWakes }),
     ...(scenario.compact && { compact: true }),
     ...(gameDays && { gameDays }),
     ...(scenario.ecsServices && { ecsServices: true }),

@@ -29,7 +29,6 @@ const promoteInConsole = async (stage: Stage): Promise<void> => {
 
 test.each<[when: string, Setting, Play]>([
   ['after a failover in a partition', {}, failOverInPartition],
-  ['with fewerWakes: true', { fewerWakes: true }, failOverInPartition],
   ['after a promotion in the console', {}, promoteInConsole],
   ['with three members', { shape: 'three' }, promoteInConsole],
   [

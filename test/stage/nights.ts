@@ -20,8 +20,6 @@ export const initDefaults = {
   profile: 'fast',
   policy: Policy.parse({}),
   channels: true,
-  wakeOnCompositeAlarms: false,
-  fewerWakes: 'grouped',
   compact: true,
 } as const;
 

@@ -55,7 +55,7 @@ export type {
  * - `serverless`: as `spares`, for a serverless cache with limits and a user group.
  * - `lone-node`: as `spares`, for a node without a replication group, TLS or a password.
  * - `caches`: one cache of each kind, as above: the replication group `catalog`, the node `legacy` and the serverless
- *   `carts`. It has `backupsOnly`.
+ *   `carts`.
  * - `isolated`: as `spares`, with an isolated recovery network and gdf's copies of the password.
  * - `isolated-caches`: as `caches`, but the recovery networks of `catalog` and `legacy` are isolated, and `legacy` has
  *   no spares.
@@ -115,10 +115,6 @@ export interface Scenario {
   readonly takeover?: true | { readonly endpoint: string };
   /** Whether the Regions have the topics for a pager and a chat, and a dashboard. */
   readonly channels?: boolean;
-  /** Keeps the composite alarms from the pager, as `gdf init` does. */
-  readonly wakeOnCompositeAlarms?: false;
-  /** Opens only one incident per problem, as `gdf init` configures. */
-  readonly fewerWakes?: true | 'grouped';
   /** Lets functions share roles and log groups, as `gdf init` does. */
   readonly compact?: true;
   /** Allows game days, also with an outage, as the shape `game-days` does. */

@@ -68,12 +68,9 @@ withRelease(
   },
 );
 
-test('removing backupsOnly to add a datastore deletes no function or alarm, and interrupts no permission', async () => {
-  const full = { ...configOf('seven', { compact: true, fewerWakes: 'grouped', channels: true }), witness: undefined };
-  const [from, to] = [
-    await getCloudAssembly({ ...full, datastores: {}, backupsOnly: true }),
-    await getCloudAssembly(full),
-  ];
+test('adding the first datastore deletes no function or alarm, and interrupts no permission', async () => {
+  const full = { ...configOf('seven', { compact: true, channels: true }), witness: undefined };
+  const [from, to] = [await getCloudAssembly({ ...full, datastores: {} }), await getCloudAssembly(full)];
   for (const reversed of [false, true]) expect(await findPermissionGaps(from, { to, reversed })).toEqual([]);
 });
 

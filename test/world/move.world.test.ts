@@ -34,8 +34,6 @@ const restoreAs = (spare: string) => ({ subnetGroup: 'caches', securityGroups: [
 const config = defineConfig({
   ...demo,
   pager: true,
-  wakeOnCompositeAlarms: false,
-  fewerWakes: 'grouped',
   datastores: {
     sessions: Object({
       ...shared,

@@ -23,7 +23,7 @@ export const listFailoverProblems = (regionState: RegionStatus, status: Status):
 
 /**
  * A standby that cannot run its checks, for example without its secret, cannot rule out an outage. It therefore does
- * not store a finding, and with `fewerWakes` its `probe-ran` alarm stays OK.
+ * not store a finding, and its `probe-ran` alarm stays OK.
  */
 const detectUnreadStandby = (
   regionState: RegionStatus,

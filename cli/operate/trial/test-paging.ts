@@ -107,7 +107,7 @@ export const formatPagingTest = (
   ...columns(results.map((entry) => [entry.region, labels[entry.way], formatResultCell(entry, results)])),
   '',
   `gdf cannot verify delivery. Check that each subscriber received two messages from each Region: the TEST page and the ${getTestAlarmName(config)} alarm.`,
-  ...(results.some(({ way: path }) => path === 'pager') ? formatPagerLines(config) : []),
+  ...(results.some(({ way: path }) => path === 'pager') ? pagerLines : []),
   { text: `If one is missing: ${formatRunbookReference(config, 'Test the pages')}`, style: 'dim' },
   '',
   areAllSent(results)
@@ -115,13 +115,9 @@ export const formatPagingTest = (
     : { text: 'A test message failed or has no recipients.', style: 'bad' },
 ];
 
-const formatPagerLines = ({ fewerWakes }: Session['config']): readonly string[] => [
-  ...(fewerWakes
-    ? [
-        'The pager must also receive TEST-composite-alarm from each Region. If it drops that message, it would not open an incident when health checks stop. In that case, turn off fewerWakes.',
-      ]
-    : []),
-  'Resolve the TEST incident in the pager manually. The alarm resolves automatically.',
+const pagerLines = [
+  'The pager should also receive TEST-composite-alarm from each Region. If it drops that message, stopped health checks open an incident after about 15 minutes instead of 9, and only while another function still runs.',
+  'Resolve the TEST incidents in the pager manually. The alarm resolves automatically.',
 ];
 
 const formatResultCell = (result: PagingTestResult, results: readonly PagingTestResult[]): Piece => {

@@ -1,6 +1,6 @@
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { names } from '../../../functions/contract/names.ts';
-import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
+import { hasDatastores, listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
 import { splitPolicy } from '../../../infra/policies/split-policy.ts';
 import {
   approverRole,
@@ -135,7 +135,7 @@ const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => 
     {
       instruction: offerCode(
         config,
-        config.backupsOnly
+        !hasDatastores(config)
           ? {
               withModule: 'set operator_role_names and reader_role_names',
               withConstruct: 'set roles.operators and roles.readers',

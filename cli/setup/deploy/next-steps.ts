@@ -1,6 +1,7 @@
 import { GetTopicAttributesCommand, SNSClient } from '@aws-sdk/client-sns';
 import { getRegionPartition } from '../../../functions/contract/aws-regions.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import { hasDatastores } from '../../../functions/contract/protected-caches.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { callWithTimeout } from '../../aws/connect-to-aws.ts';
@@ -104,9 +105,7 @@ export const formatNextSteps = (session: Session, { checks, missingRules, warnin
   return [
     ...missing,
     ...(hasUnlisted ? [`No application follows a cutover until you connect it: ${gdf} checklist${flags}`] : []),
-    ...(Object.keys(config.datastores).length > 0
-      ? [`Next, check that a failover would work: ${gdf} ready${flags}`]
-      : []),
+    ...(hasDatastores(config) ? [`Next, check that a failover would work: ${gdf} ready${flags}`] : []),
     ...(hasBackups ? [`Next, test the restores: ${gdf} restore --all --test${flags}`] : []),
   ];
 };

@@ -1,5 +1,5 @@
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
-import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
+import { hasDatastores, listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
 import type { Session } from '../../aws/session.ts';
 import { listJournalCommands } from '../deploy/abandoned-journal.ts';
 import { hasBucket } from '../stacks/code-bucket.ts';
@@ -124,7 +124,7 @@ const listUserGroups = ({ config: { backups = {} }, regions }: Removal): readonl
 /** Lists what the functions wrote. Only a datastore has keys that never expire. */
 const listPublished = ({ deployedConfigs }: Removal, script: string): readonly Leftover[] => {
   const hasRecords = deployedConfigs.flatMap(listConfiguredCaches).some(([, { dns }]) => dns !== 'none');
-  const hasKeys = deployedConfigs.some(({ datastores }) => Object.keys(datastores).length > 0);
+  const hasKeys = deployedConfigs.some(hasDatastores);
   return [
     { resource: 'the published parameters', cost: 'free', ...inScript(script) },
     ...(hasRecords ? [{ resource: 'the DNS records', cost: 'free', removal: manual }] : []),

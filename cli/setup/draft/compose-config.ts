@@ -108,17 +108,6 @@ export const composeConfig = (
   // Only failovers use a witness or request approval.
   const hasDatastores = selectedDatastores.length > 0;
   const witness = hasDatastores && chooseWitness(reachableRegions.filter((region) => !regions.includes(region)));
-  // An existing deployment may run a release that does not maintain the key, and adding a key to its caches must be
-  // opt-in.
-  const announceSetting = isDeployed ? {} : { announcePrimary: true };
-  // Do not change who is paged or who can approve in an existing deployment.
-  const onCallSettings = isDeployed
-    ? {}
-    : {
-        wakeOnCompositeAlarms: false,
-        fewerWakes: 'grouped' as const,
-        ...(hasDatastores && { approveInConsole: true }),
-      };
   return {
     ...(name !== undefined && { name }),
     account,
@@ -128,14 +117,14 @@ export const composeConfig = (
     ...(pager && { pager }),
     ...(runbook && { runbook }),
     ...buildTagsSetting(tags),
-    ...onCallSettings,
+    // Do not change who can approve in an existing deployment.
+    ...(!isDeployed && hasDatastores && { approveInConsole: true }),
     // Enabling `compact` on an existing deployment would delete its logs and roles.
     ...(!isDeployed && { compact: true }),
-    ...(!isDeployed && !hasDatastores && { backupsOnly: true }),
     datastores: Object.fromEntries(
       selectedDatastores.map((entry) => [
         getUniqueDatastoreName(entry, allDatastores),
-        { ...buildDatastore(entry, { records, users }), ...announceSetting },
+        { ...buildDatastore(entry, { records, users }), announcePrimary: true },
       ]),
     ),
     ...(backupRegions.length > 0 && { backups }),

@@ -41,15 +41,7 @@ export const readDeployedConfig = async (
 export const keepDeployedSettings = (draft: ConfigInput, deployed: Config | undefined): ConfigInput => {
   if (!deployed) return draft;
   const { datastores, backups, ...draftSettings } = draft;
-  const {
-    regions: _,
-    witness,
-    runbook,
-    backupsOnly,
-    datastores: oldDatastores,
-    backups: oldBackups,
-    ...settings
-  } = deployed;
+  const { regions: _, witness, runbook, datastores: oldDatastores, backups: oldBackups, ...settings } = deployed;
   return {
     ...draftSettings,
     ...settings,
@@ -58,7 +50,6 @@ export const keepDeployedSettings = (draft: ConfigInput, deployed: Config | unde
     ...buildTagsSetting(mergeTags(deployed.tags, draft.tags)),
     ...(draft.pager && { pager: true }),
     ...(!draft.runbook && runbook !== runbookPath && { runbook }),
-    ...(backupsOnly && Object.keys(datastores).length === 0 && { backupsOnly }),
     datastores: keepCaches(datastores, oldDatastores),
     ...(backups && { backups: keepCaches(keepIsolation(backups, deployed), oldBackups) }),
   };
@@ -109,7 +100,7 @@ const keepCaches = <Cache extends Entry>(
       const old = deployed[name];
       if (old && isSameCache(cache, old)) return [name, old];
       const clientSettings = Object.entries(old ?? {}).filter(
-        ([key, value]) => value && ['announcePrimary', 'plainParameters', 'ecsServices'].includes(key),
+        ([key, value]) => key === 'announcePrimary' || (value && ['plainParameters', 'ecsServices'].includes(key)),
       );
       return [name, { ...cache, ...Object.fromEntries(clientSettings) }];
     }),

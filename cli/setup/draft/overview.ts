@@ -1,4 +1,3 @@
-import type { ConfigInput } from '../../../functions/contract/config.ts';
 import { describeDeployment } from '../../../functions/contract/deployment.ts';
 import { type Line, table } from '../../output/text.ts';
 import { getClusterId } from './cache-names.ts';
@@ -15,10 +14,8 @@ import { type AccountCaches, describeIdConflict, hasIdConflict } from './select.
 export const monthlyUsd = {
   /** With the `fast` profile. */
   datastore: { first: 10.48, further: 6.616 },
-  /** With a spare in both Regions. `first` applies with `backupsOnly`. */
+  /** With a spare in both Regions. `first` applies without datastores. */
   cache: { first: 3.57, further: 1.43 },
-  /** What the failover's checks and alarms add if there is neither a datastore nor `backupsOnly`. */
-  unusedFailover: 1.09,
   /** Daily backups for a week in two Regions, and for the further week in which S3 keeps a deleted one. */
   gigabyte: 1.24,
 } as const;
@@ -26,7 +23,6 @@ export const monthlyUsd = {
 interface Selection {
   readonly found: readonly DiscoveredDatastore[];
   readonly planned: readonly CacheToBackUp[];
-  readonly config?: Pick<ConfigInput, 'backupsOnly'>;
 }
 
 /**
@@ -83,15 +79,14 @@ const buildCacheRows = (
   });
 };
 
-const formatCostLines = ({ found, planned, config }: Selection): readonly Line[] => {
+const formatCostLines = ({ found, planned }: Selection): readonly Line[] => {
   const [datastores, caches] = [found.length, planned.length];
   if (datastores + caches === 0) return [];
   const { first: firstCost, further: additionalCost } = datastores > 0 ? monthlyUsd.datastore : monthlyUsd.cache;
-  const unused = datastores > 0 || config?.backupsOnly ? 0 : monthlyUsd.unusedFailover;
   const storage = `a week of backups (US$ ${formatUsd(monthlyUsd.gigabyte)} per GB each month), restored clusters`;
   return [
     '',
-    `Total: about US$ ${formatUsd(estimateMonthlyUsd(datastores, caches) + unused)} per month at us-east-1 prices, including US$ ${formatUsd(firstCost - additionalCost + unused)} for shared resources.`,
+    `Total: about US$ ${formatUsd(estimateMonthlyUsd(datastores, caches))} per month at us-east-1 prices, including US$ ${formatUsd(firstCost - additionalCost)} for shared resources.`,
     `Not included: ${caches > 0 ? storage : 'your caches and secrets'}. See docs/measurements.md#cost`,
   ];
 };

@@ -6,15 +6,10 @@ export const comments: Readonly<Record<string, string>> = {
   witness: 'A Region without members that independently checks whether another Region is down.',
   pageTo:
     'The email addresses that receive pages. Each recipient must confirm the subscription within 48 hours, once per Region.',
-  wakeOnCompositeAlarms:
-    'Sends persistent problems to the pager, but not the two alarms that routine maintenance can trigger.',
-  fewerWakes:
-    'A known problem does not open another incident, and all backed-up caches in a failed Region share one incident. Your pager must accept composite alarms. Use the test pages to check that it does.',
   approveInConsole:
     'Adds a workflow for approving from the AWS console. Anyone with permission to start it can approve. See SECURITY.md.',
   compact:
     'Functions with the same privileges share a role, and all functions share three log groups. Do not change this after you deploy, because that deletes the function logs. See SECURITY.md.',
-  backupsOnly: 'Omits the failover workflow from the stacks. Remove this setting when you add a datastore.',
   backups:
     'Caches without a standby. Each is backed up to a second Region and restored on demand. See docs/backups.md.',
   home: 'The Region of the existing cluster. The ID in the other Region is for the cluster that a restore creates.',

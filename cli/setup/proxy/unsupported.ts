@@ -12,7 +12,7 @@ export const findProxyBlocker = ({ datastores, backups = {} }: Config, name: str
   if (typeof access?.auth === 'object' && 'iam' in access.auth)
     return `datastores.${name}.access.auth: an IAM token is valid for only one member, so it does not work through a proxy: use a password, restart your service (docs/restart.md), or sign a token for each member (docs/clients.md#authentication)`;
   if (!announcePrimary)
-    return `datastores.${name}: the proxy relies on the key that identifies the primary: set announcePrimary: true and deploy`;
+    return `datastores.${name}: the proxy relies on the key that identifies the primary: remove announcePrimary: false and deploy`;
   return undefined;
 };
 

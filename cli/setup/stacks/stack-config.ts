@@ -1,7 +1,9 @@
 import { GetObjectCommand } from '@aws-sdk/client-s3';
 import { strFromU8, unzipSync } from 'fflate';
-import { Config } from '../../../functions/contract/config.ts';
+import * as z from 'zod';
+import { Config, Datastore } from '../../../functions/contract/config.ts';
 import { parseJson } from '../../../functions/contract/parse-json.ts';
+import { DatastoreName } from '../../../functions/contract/region.ts';
 import { type CallTarget, formatErrorSummary } from '../../output/failure.ts';
 import { connectToS3, type StackAccess } from './connect.ts';
 import { explainDeployFailure } from './explain.ts';
@@ -42,5 +44,16 @@ export const findCodeKey = ({ Resources }: Template): string | undefined =>
 /** Undefined if this version cannot parse the configuration. Pure. */
 export const unzipConfig = (zip: Uint8Array): Config | undefined => {
   const [file] = Object.values(unzipSync(zip, { filter: ({ name }) => name === 'config.json' }));
-  return Config.safeParse(parseJson(file && strFromU8(file))).data;
+  return DeployedConfig.safeParse(parseJson(file && strFromU8(file))).data;
 };
+
+/**
+ * Opens the `config.json` of any release. Those up to 0.9.0 may store three settings that no longer exist, and omit
+ * `announcePrimary` if it is off.
+ */
+const DeployedConfig = Config.extend({
+  datastores: z.record(DatastoreName, Datastore.extend({ announcePrimary: z.boolean().default(false) })),
+  fewerWakes: z.unknown().optional(),
+  wakeOnCompositeAlarms: z.unknown().optional(),
+  backupsOnly: z.unknown().optional(),
+}).transform(({ fewerWakes, wakeOnCompositeAlarms, backupsOnly, ...config }): Config => config);

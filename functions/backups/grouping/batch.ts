@@ -1,7 +1,7 @@
 import type { CompletedCacheMove } from '../watch/cache-pages.ts';
 import type { ObservedCacheOutage } from '../watch/observed-outage.ts';
 
-/** With `fewerWakes: 'grouped'`, a pass collects the pages that may share an incident and sends them when it ends. */
+/** With several caches, a pass collects the pages that may share an incident and sends them when it ends. */
 export interface PageBatch {
   /** The caches in other Regions: their Region is not responding, or connections to them time out. */
   readonly outages: DeferredOutage[];

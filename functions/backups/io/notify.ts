@@ -7,7 +7,6 @@ import { emptyOrigin } from '../../contract/lineage.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { RemainingTasks } from '../../contract/recovery.ts';
 import type { Region } from '../../contract/region.ts';
-import { sharesIncidents } from '../../contract/shared-incidents.ts';
 import { deferResolutions } from '../../paging/awaiting-services.ts';
 import { listOpenIncidents } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
@@ -120,9 +119,8 @@ export const pageAvailability = async (
     if (outcome === 'answered') memory?.unrecorded.delete(name);
   }
   // This Region cannot check its own cache. The error triggers the `caches-unwatched` alarm, which pages the on-call
-  // engineer. With `'grouped'`, `PrimaryOutOfReach` does that if the credentials are the cause.
-  const hasOwnPage = availability.isAuthRejected && watchedCache.config.fewerWakes === 'grouped';
-  if (availability.state === 'unknown' && published === localRegion && !hasOwnPage)
+  // engineer. `PrimaryOutOfReach` does that if the credentials are the cause.
+  if (availability.state === 'unknown' && published === localRegion && !availability.isAuthRejected)
     throw new Error(`${name}: ${availability.detail}`);
 };
 
@@ -162,7 +160,7 @@ const pageOutage = async (
   ]);
   const buildPage = page?.topic === 'over' ? buildCacheRecoveredPage : buildCacheDownPage;
   // Without the journal, only an incident with the usual dedup key is certain to be resolved.
-  const mayContinue = sharesIncidents(facts.config) && !memory?.getFailure(name) && !page?.opensNewIncident;
+  const mayContinue = facts.config.pager === true && !memory?.getFailure(name) && !page?.opensNewIncident;
   // The clients' Region pages the loss, so only its incident can continue.
   const isLocal = inUse.region === localRegion;
   const expectedLossKey = mayContinue && isLocal ? getExpectedLossKey(to) : undefined;

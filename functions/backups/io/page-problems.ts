@@ -57,7 +57,7 @@ export const pageCacheProblems = async (
   const gaps = updateCacheGaps(storedState.gaps, pass);
   const outage = gaps && (await ports.journal.readIncident(datastore)).outage;
   const problems = [
-    ...listCacheProblems(pass, pass.config),
+    ...listCacheProblems(pass),
     ...(await listOldClusterProblems(ports, pass, storedState)),
     ...detectFlappingCache(gaps, { localRegion: region, outage, state: storedState, now: pass.now.getTime() }),
     ...listEditProblems(findParameterEdits(pass, storedState), {
@@ -66,11 +66,9 @@ export const pageCacheProblems = async (
     }),
   ];
   const pagingContext = { config: pass.config, name: datastore, problems, activeAlerts: storedState.standing };
-  const mayHaveMoved = region !== pass.cache.home || pass.config.fewerWakes === 'grouped';
-  const movedAt = mayHaveMoved ? pass.parameter?.promotedAt : undefined;
   const plainSyncedAt = trackPlainSyncTime(pass.copies, { cache: pass.cache, previous: storedState.plainSyncedAt });
   await notifyProblems(ports, {
-    problems: await escalateStandbyLoss(ports, { ...pagingContext, movedAt }),
+    problems: await escalateStandbyLoss(ports, { ...pagingContext, movedAt: pass.parameter?.promotedAt }),
     activeAlerts: storedState.standing?.filter(({ reason }) => !(dnsSync.hasFollowed && reason === 'RecordNotChanged')),
     saveAlerts: createAlertStore(ports.journal, {
       stored: storedState,

@@ -125,7 +125,7 @@ export const buildRestoreResultPage = (
     move: getMove(result, rollback ? rollback.requests : requests),
     refusal: isTest || hasCutOver(result) ? undefined : getWriteErrorCode(result),
     requests,
-    ...(isDown && !isInGroupedIncident(report, config) && { opensIncident: true }),
+    ...(isDown && !isInGroupedIncident(report) && { opensIncident: true }),
     ...(degraded.length > 0 && { opensKey: 'DIFFERENCE/RecordNotChanged' as const }),
     commands: listFollowUpCommands(result, config),
     ...(rollback && {
@@ -142,8 +142,8 @@ export const isHeldByIsolation = ({ outcome, obstacles, isIsolated = false }: Re
   isIsolated && outcome === 'held' && obstacles.length === 0;
 
 /** Every restore after a Regional outage ends this way, and the outage's incident stays open until clients move. */
-const isInGroupedIncident = (report: RestoreReport, { fewerWakes }: Config): boolean =>
-  isHeldByIsolation(report) && fewerWakes === 'grouped' && report.inUse?.condition === 'unseen';
+const isInGroupedIncident = (report: RestoreReport): boolean =>
+  isHeldByIsolation(report) && report.inUse?.condition === 'unseen';
 
 const hasCutOver = ({ outcome }: RestoreResult): boolean => outcome === 'restored' || outcome === 'published';
 

@@ -1,4 +1,3 @@
-import type { Config } from '../../contract/config.ts';
 import type { ReconcileMemory } from '../../contract/journal.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Availability } from '../../health/availability.ts';
@@ -31,10 +30,7 @@ export interface CompletedCachePass extends CachePass, Pick<PassPlan, 'isInUse' 
 const repairWindowMs = 3 * minuteMs;
 
 /** Lists the problems that a pass has found, apart from an outage. */
-export const listCacheProblems = (
-  pass: CompletedCachePass,
-  { fewerWakes }: Pick<Config, 'fewerWakes'> = {},
-): readonly Problem[] => {
+export const listCacheProblems = (pass: CompletedCachePass): readonly Problem[] => {
   const { localRegion, cache, unconfirmed, unpublished, dnsSync, published, availability, isInUse, isServing } = pass;
   const problems: Problem[] = [];
   const removedSpareId = getRemovedSpare(pass);
@@ -56,7 +52,7 @@ export const listCacheProblems = (
       detail: availability.detail,
       action,
       afterMs: transientMs,
-      opensIncident: fewerWakes === 'grouped',
+      opensIncident: true,
     });
   }
   // An unreachable recovery Region cannot report that it is down, so this Region reports it.

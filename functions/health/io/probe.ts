@@ -1,4 +1,3 @@
-import type { Config } from '../../contract/config.ts';
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { OutageVerdict } from '../../contract/evidence.ts';
 import type { ProbeMemory } from '../../contract/journal.ts';
@@ -27,9 +26,6 @@ type CheckPorts = Pick<
   'clock' | 'meter' | 'functions' | 'journal' | 'log' | 'parameters' | 'secrets' | 'topology'
 >;
 
-/** A datastore that `Probe` checks. */
-export type ProbeTarget = DatastoreContext & Pick<Config, 'fewerWakes'>;
-
 /** The result of a check, for a caller that may need to start a run. */
 interface CheckResult {
   /** The start of the current series of consecutive failed checks. Undefined if there is none. */
@@ -42,11 +38,11 @@ interface CheckResult {
  * Performs one `Probe` check. While this Region is PRIMARY, the check writes the heartbeat. While it is SECONDARY, the
  * check reads whether data is arriving and whether the primary is reachable. The result is stored in the journal and
  * published as metrics. `ProbeRan` is counted last, and only if the check was complete, because an incomplete check
- * cannot detect an outage. With `fewerWakes`, an incomplete check also counts while an incident is open for its cause.
+ * cannot detect an outage. An incomplete check also counts while an incident is open for its cause.
  */
 export const checkOnce = async (
   ports: CheckPorts,
-  target: ProbeTarget,
+  target: DatastoreContext,
   trigger: CheckTrigger,
 ): Promise<CheckResult> => {
   const { topology, journal, meter, clock } = ports;
@@ -110,7 +106,7 @@ export const checkOnce = async (
   }
   const probeFailure = findProbeFailureReason(role, touchResult);
   if (probeFailure !== undefined) ports.log.warn('check saw nothing', { datastore: name, reason: probeFailure });
-  if (probeFailure === undefined || (target.fewerWakes && (await isProbeFailureReported(ports, name))))
+  if (probeFailure === undefined || (await isProbeFailureReported(ports, name)))
     meter.count(metrics.probeRan, dimensions);
   // Without a good datapoint after the bad ones, CloudWatch would raise `primary-down` minutes after the promotion.
   if (role === 'PRIMARY' && previousState.value?.role === 'SECONDARY' && probeFailure === undefined)

@@ -1,7 +1,7 @@
 import type { Page } from '../../contract/page.ts';
 import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { Settings } from '../../contract/settings.ts';
-import { type IncidentRole, type SharedIncident, sharesIncidents } from '../../contract/shared-incidents.ts';
+import type { IncidentRole, SharedIncident } from '../../contract/shared-incidents.ts';
 import type { Ports } from '../../ports.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { getPageIncidents } from '../incidents.ts';
@@ -26,7 +26,7 @@ export const shareIncidents = (
   { config, region: localRegion }: Pick<Settings, 'config' | 'region'>,
   passIntervalMs = minuteMs,
 ): SharedIncidents | undefined => {
-  if (!sharesIncidents(config)) return undefined;
+  if (!config.pager) return undefined;
   // A lease that cannot be read or written only costs a duplicate incident.
   const logFailure = (error: unknown): readonly SharedIncident[] => {
     log.warn('could not share an incident', { reason: String(error) });

@@ -30,12 +30,11 @@ const getNoStandbyReason = ({ datastores }: Config, name: string): ProblemName =
   Object.hasOwn(datastores, name) ? 'NoStandby' : 'StandbyAway';
 
 /**
- * Returns the problems of a pass, with the loss of the last standby marked as urgent. With `fewerWakes`, that Region's
- * recovery does not open an incident, so its failure must. Reads the journal only when the page is due. Never rejects.
+ * Returns the problems of a pass, with the loss of the last standby marked as urgent. That Region's recovery
+ * does not open an incident, so its failure must. Reads the journal only when the page is due. Never rejects.
  */
 export const escalateStandbyLoss = async (ports: ReadPorts, pass: PassInput): Promise<readonly Problem[]> => {
   const { config, name, problems, activeAlerts = [] } = pass;
-  if (!config.fewerWakes) return problems;
   const review = reviewAlerts(activeAlerts, { problems, now: ports.clock.now() });
   const standbyProblem = review.due.find((problem) => problem.reason === getNoStandbyReason(config, name));
   const { firstSeenAt: since, pagedAt = '' } = {
@@ -43,7 +42,7 @@ export const escalateStandbyLoss = async (ports: ReadPorts, pass: PassInput): Pr
   };
   if (since === undefined) return problems;
   // By the time a reminder is due, the journal has dropped the outages that opened an incident.
-  const wasReported = config.fewerWakes === 'grouped' && (pass.isReplaced || pagedAt >= since);
+  const wasReported = pass.isReplaced || pagedAt >= since;
   if (wasReported || (await isLossReported(ports, { ...pass, since }))) return problems;
   return problems.map((problem) => (problem === standbyProblem ? { ...problem, opensIncident: true } : problem));
 };

@@ -21,7 +21,6 @@ export interface OutcomePageInput {
   readonly otherRegions?: readonly Region[] | undefined;
   readonly outage?: string | undefined;
   readonly cooldownSeconds?: number | undefined;
-  readonly fewerWakes?: boolean | 'grouped' | undefined;
   /** A game day is currently pausing writes. */
   readonly isGameDay?: boolean;
   /** How to answer another run's approval request, if one is open. */

@@ -54,20 +54,18 @@ export const buildStoppedOpening = ({ outcome, state, availability, openRequest 
 const dryRunLine = 'Nothing was changed. This dry run shows what a real run would do.';
 
 /**
- * With `fewerWakes`, the approval request's incident represents the outage, so this page does not alert the person who
- * has just declined. Otherwise this page opens an incident that replaces it. In both cases, the next request alerts
- * again.
+ * The approval request's incident represents the outage, so this page does not alert the person who has just declined.
+ * The next request alerts again.
  *
  * A game day stops after a decline. Replication then resumes, so the failover that this page would suggest would be
  * held.
  */
-export const getDeclineOverrides = ({ fewerWakes, isGameDay }: OutcomePageInput): Partial<Page> => ({
-  ...(fewerWakes ? { opensIncident: false } : { resolvesKeys: ['APPROVE'] }),
+export const getDeclineOverrides = ({ isGameDay }: OutcomePageInput): Partial<Page> => ({
+  opensIncident: false,
   ...(isGameDay && {
     action: 'Wait: the game day will stop and let writes resume.',
     requests: [],
     move: undefined,
-    opensIncident: false,
   }),
 });
 

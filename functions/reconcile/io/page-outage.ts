@@ -40,12 +40,12 @@ export const pageOutage = async (
   if (outage !== previous && !(await ports.journal.updateOutage(datastore, { from: previous, to: outage })))
     return { ...status, since: previous?.since };
   if (!outage) return status;
-  const { fewerWakes, approveInConsole } = pass.settings.config;
+  const { approveInConsole } = pass.settings.config;
   const { sharedIncidents } = pass;
   const symptom = sharedIncidents && getOutageSymptom(appliedPass, outage);
   const [ownKey] = listOpenIncidents(outage).map((alert) => toDedupKey({ datastore, region }, alert));
   const isCovered = symptom && (await sharedIncidents.confirm(symptom, ownKey)) && symptom.role === 'shared';
-  const duePage = getDueOutagePage(appliedPass, { outage, now, fewerWakes, approveInConsole, isCovered });
+  const duePage = getDueOutagePage(appliedPass, { outage, now, approveInConsole, isCovered });
   const share = symptom && ((page: Page) => sharedIncidents.page(page, symptom));
   const since = Date.parse(outage.since);
   if (typeof duePage === 'string') logSuppressedPage(ports, { datastore, about: 'outage', reason: duePage });

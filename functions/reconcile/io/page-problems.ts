@@ -23,7 +23,7 @@ export const pageProblems = async (
 ): Promise<void> => {
   const { observation, assessment, stored, state } = pass;
   const { config } = pass.settings;
-  const problems = config.fewerWakes === 'grouped' ? withKnownCauses(pass) : pass.problems;
+  const problems = withKnownCauses(pass);
   const { name: datastore, localRegion: region } = observation;
   const { availability } = assessment.health;
   for (const { detail, error, reason } of problems) {

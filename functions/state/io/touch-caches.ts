@@ -14,7 +14,7 @@ type TouchPorts = Pick<Ports, 'functions' | 'secrets'>;
 export interface TouchOptions {
   readonly localRegion: Region;
   readonly name: string;
-  readonly datastore: Pick<Datastore, 'access' | 'network' | 'announcePrimary'>;
+  readonly datastore: Pick<Datastore, 'access' | 'network'> & Partial<Pick<Datastore, 'announcePrimary'>>;
   /** The local member. Every shard is read. */
   readonly member?: MemberView | undefined;
   /** A parameter that points to this Region as the primary. Its endpoint is used if `member` is missing. */

@@ -19,13 +19,12 @@ interface BackupAlarmProps extends Paging {
  * `backup-age` pages if the latest backup is too old or its age is no longer being measured. A new alarm that has no
  * data yet does not page.
  *
- * A recovering Region has no data for any cache, so with `fewerWakes: 'grouped'`, only the first alarm opens an
- * incident for missing data. That alarm covers a function that is not running. `backups-unmeasured` covers a function
- * that is failing for another cache.
+ * A recovering Region has no data for any cache, so only the first alarm opens an incident for missing data. That alarm
+ * covers a function that is not running. `backups-unmeasured` covers a function that is failing for another cache.
  */
 export const addBackupAgeAlarms = (scope: Construct, props: BackupAlarmProps): void => {
   const { caches, page, config } = props;
-  const isGrouped = config.fewerWakes === 'grouped' && config.pager && caches.length > 1;
+  const isGrouped = config.pager && caches.length > 1;
   for (const [index, [name, { every }]] of caches.entries()) {
     const alarm = new Alarm(scope, `Age-${name}`, {
       alarmName: names.backupAgeAlarm(name),

@@ -31,9 +31,9 @@ interface AlarmDependencies {
 }
 
 /**
- * A Region's dead man's switches fire when the Region recovers from an outage. With `fewerWakes`, the `checks-stopped`
- * alarm opens the incident in their place. A longer evaluation would not help, because all of its periods could fall
- * within the outage.
+ * A Region's dead man's switches fire when the Region recovers from an outage. The `checks-stopped` alarm opens the
+ * incident in their place. A longer evaluation would not help, because all of its periods could fall within the outage.
+ * functions/paging/stopped-checks.ts forwards it to pagers that drop composite alarms.
  *
  * CloudWatch can delay actions only for a composite alarm that waits for a suppressor. Such an alarm does not depend on
  * a function, so it works even when no function is running. There is only one per Region, because each costs US$ 0.50

@@ -27,26 +27,20 @@ export type DelayPaging = (alarm: AlarmBase, state: PagedState) => void;
 
 /**
  * Creates the function that adds paging actions. Every topic receives the alarm, with two exceptions for the pager:
- * composite alarms can be excluded, and dead man's switches can be routed through `delay`. The pager and chat also
- * receive the `OK`, which resolves the incident.
+ * it does not receive composite alarms, which routine maintenance can trigger, and dead man's switches are routed
+ * through `delay`. The pager and chat also receive the `OK`, which resolves the incident.
  */
 export const createPageAction =
-  (
-    { plain, pager, chat }: Partial<Topics>,
-    {
-      wakeOnCompositeAlarms = true,
-      delay,
-    }: Pick<Config, 'wakeOnCompositeAlarms'> & { delay?: DelayPaging | undefined } = {},
-  ): AddPageActions =>
+  ({ plain, pager, chat }: Partial<Topics>, delay?: DelayPaging): AddPageActions =>
   (alarm, { withoutData, stoppedIn } = {}) => {
-    const sendsToPager = wakeOnCompositeAlarms || !(alarm instanceof CompositeAlarm);
-    const getPagerTopic = (state: PagedState) => (sendsToPager && !(delay && state === stoppedIn) ? pager : undefined);
+    const sendsToPager = !(alarm instanceof CompositeAlarm);
+    const getPagerTopic = (state: PagedState) => (sendsToPager && state !== stoppedIn ? pager : undefined);
     const toActions = (...topics: (ITopic | undefined)[]) =>
       topics.flatMap((topic) => (topic ? new SnsAction(topic) : []));
     alarm.addAlarmAction(...toActions(plain, getPagerTopic(AlarmState.ALARM), chat));
     const pagerWithoutData = withoutData === 'quiet' ? undefined : getPagerTopic(AlarmState.INSUFFICIENT_DATA);
     if (withoutData) alarm.addInsufficientDataAction(...toActions(plain, pagerWithoutData, chat));
-    // The pager still receives the `OK` of a delayed alarm, because its incident may predate the setting.
+    // The pager still receives the `OK` of a delayed alarm, because another state may have opened an incident.
     const okActions = toActions(sendsToPager ? pager : undefined, chat);
     if (okActions.length > 0) alarm.addOkAction(...okActions);
     if (stoppedIn) delay?.(alarm, stoppedIn);

@@ -34,8 +34,7 @@ export interface DatastoreAlarmsProps extends Paging {
  * | `replication-broken` (composite)     | pages                                                   |
  * | `probe-ran`                          | pages, including when data is missing                   |
  *
- * With `wakeOnCompositeAlarms: false`, the pager topic does not receive the composite alarms. With `fewerWakes`, it
- * receives `checks-stopped` instead of `probe-ran`.
+ * These go to email and chat. The pager receives only `checks-stopped`, once `probe-ran` has persisted.
  */
 export class DatastoreAlarms extends Construct {
   constructor(scope: Construct, id: string, props: DatastoreAlarmsProps) {
@@ -83,7 +82,7 @@ export class DatastoreAlarms extends Construct {
       treatMissingData: TreatMissingData.BREACHING,
     });
     page(probeRan, { stoppedIn: AlarmState.ALARM });
-    if (config.fewerWakes) addWarmUpPeriod(probeRan);
+    addWarmUpPeriod(probeRan);
 
     for (const composite of createCompositeAlarms(this, props)) composite.node.addDependency(...childAlarms);
   }
@@ -121,8 +120,7 @@ const createCompositeAlarms = (
     alarmRule: AlarmRule.fromString(`${noDataRule} AND NOT ${reachableRule}`),
   });
   primaryDown.addAlarmAction(startWorkflowAction);
-  // For a pager that accepts only CloudWatch messages, this is the only page about a failed primary. A game day forces
-  // this alarm while nothing is wrong, and that must not open an incident.
+  // A game day forces this alarm while nothing is wrong.
   if (datastore.gameDays === undefined) page(primaryDown);
 
   const replicationBroken = new CompositeAlarm(scope, 'ReplicationBroken', {

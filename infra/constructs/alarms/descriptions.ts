@@ -40,5 +40,5 @@ export const operationalAlarmAdvice: Readonly<Record<OperationalAlarm, Advice>> 
     'ECS services in this Region may not pick up a new endpoint. If an endpoint has changed, restart them manually. ALARM: Restart failed in 3 of 5 minutes. Check its log. INSUFFICIENT_DATA: it has not run for at least 5 minutes. Check its schedule and throttles. After an outage in this Region, this alarm clears within 10 minutes.',
 };
 
-/** With `backupsOnly`, `executions-timed-out` watches the restore workflow. */
+/** Without datastores, `executions-timed-out` watches the restore workflow. */
 export const restoreTimeoutAdvice: Advice = advice`If the reason says TEST, someone ran ${gdf('ready --page')}. No action is required. Otherwise, a restore timed out after 14 hours. To see whether clients can write, run: ${gdf('status')}.`;

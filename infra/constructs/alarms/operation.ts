@@ -8,9 +8,9 @@ import { buildAlarmDescription, type Paging, perMinute, threeOfFive } from './co
 import { operationalAlarmAdvice, restoreTimeoutAdvice } from './descriptions.ts';
 
 export interface OperationalAlarmsProps extends Paging {
-  /** The failover workflow, or the restore workflow with `backupsOnly`. */
+  /** The failover workflow, or the restore workflow if there are no datastores. */
   readonly stateMachine: IStateMachine;
-  /** Absent with `backupsOnly`, which keeps only the alarm for timeouts. */
+  /** Absent without datastores. Only the alarm for timeouts is then added. */
   readonly failover?: {
     /** Undefined if this Region has no game days. */
     readonly gameDay: IStateMachine | undefined;

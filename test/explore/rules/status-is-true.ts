@@ -60,7 +60,7 @@ const hasServedUnseen = ({ moves, events }: Story, at: number): boolean =>
     );
 
 /**
- * With `fewerWakes`, `checks-stopped` opens the incident instead of `caches-unwatched`. Neither then concerns a
+ * `checks-stopped` opens the incident instead of `caches-unwatched`. Neither then concerns a
  * datastore.
  */
 const isAboutCaches = (story: Story, incident: { readonly key: string }, at: number): boolean =>

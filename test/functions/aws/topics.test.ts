@@ -8,7 +8,7 @@ const arn = (name: string): string => `arn:aws:sns:us-west-2:111122223333:${name
 const all = ['chat', 'pager', 'plain'];
 
 /** Builds a pager with three topics, some of which reject every message. */
-const pagerWith = (refusing: readonly string[], { fewerWakes = false } = {}) => {
+const pagerWith = (refusing: readonly string[]) => {
   const composites: string[] = [];
   const accepted: string[] = [];
   const notPaged: string[] = [];
@@ -23,12 +23,11 @@ const pagerWith = (refusing: readonly string[], { fewerWakes = false } = {}) => 
   };
   const { world } = frontWorld([scripted('sns', 'Publish', [publish])]);
   const arns = { topicArn: arn('plain'), pagerTopicArn: arn('pager'), chatTopicArn: arn('chat') };
-  const config = { ...world.settings.config, fewerWakes };
   return {
     took: accepted,
     notPaged,
     composites,
-    port: topics({ ...world, settings: { ...world.settings, ...arns, config } }),
+    port: topics({ ...world, settings: { ...world.settings, ...arns } }),
   };
 };
 
@@ -79,11 +78,8 @@ test('only the pager is notified of a resolution that does not need a page, and 
   expect(failures).toEqual([{ channel: 'chat', failure: expect.stringContaining('not chat') }]);
 });
 
-test.each([
-  [true, ['pager']],
-  [false, []],
-])('with fewerWakes %s, %j get a test in the form of a composite alarm', async (fewerWakes, expected) => {
-  const { port, composites } = pagerWith([], { fewerWakes });
+test('the pager also gets a test in the form of a composite alarm', async () => {
+  const { port, composites } = pagerWith([]);
   expect((await port.test(waking)).map(({ channel }) => channel).toSorted()).toEqual(all);
-  expect(composites).toEqual(expected);
+  expect(composites).toEqual(['pager']);
 });

@@ -137,15 +137,11 @@ test('after the cutover, the page still says what an application needs', () => {
 });
 
 test.each([
-  ['unseen', {}, true],
-  ['dead', { fewerWakes: 'grouped' }, true],
-  ['unseen', { fewerWakes: 'grouped' }, undefined],
-] as const)(
-  'a finished restore opens an incident unless a grouped one covers it: %s, %j',
-  (condition, setting, opens) => {
-    expect(resultPage({ inUse: inUse(condition) }, held(true), setting).opensIncident).toBe(opens);
-  },
-);
+  ['dead', true],
+  ['unseen', undefined],
+] as const)('a finished restore opens an incident unless a grouped one covers it: %s', (condition, opens) => {
+  expect(resultPage({ inUse: inUse(condition) }, held(true)).opensIncident).toBe(opens);
+});
 
 const onSpare = { isIsolated: false, region: home, replicationGroupId: spare.id, inUse: inUse('dead') };
 test.each([

@@ -208,9 +208,7 @@ test.each([
   [false, 'has an incident', { pagedAt: ago(0), incident: 'own' }],
   [true, 'did not reach the pager', { pagedAt: ago(0) }],
 ])('rejected credentials are left to the alarm: %s, if their page %s', (expected, _, alert) => {
-  const problems = listCacheProblems(pass({ availability: { ...served, isAuthRejected: true } }), {
-    fewerWakes: 'grouped',
-  });
+  const problems = listCacheProblems(pass({ availability: { ...served, isAuthRejected: true } }));
   expect(problems.map((problem) => [problem.opensIncident, getCacheProblemCause(problem)?.scope])).toEqual([
     [true, 'region'],
   ]);

@@ -6,7 +6,7 @@ import { stage } from '../../support/ports.ts';
 import { probeMemory, recordOf } from '../../support/readings.ts';
 import type { Change } from '../../support/run.ts';
 import { dataArrives, fails, publishedAs, really, setAutomationSwitch } from '../../support/run.ts';
-import { ago, config, configWith, east, endpointOf, instant, now, outside, west } from '../../support/sessions.ts';
+import { ago, configWith, east, endpointOf, instant, now, outside, west } from '../../support/sessions.ts';
 
 type Input = Parameters<ReturnType<typeof probe>>[0];
 const look = (it: Stage, input: Input = { looks: 1 }) => probe(it.ports, it.settings)(input);
@@ -81,18 +81,17 @@ const paged =
     return ports.journal.writeReconcile({ datastore: 'sessions', sawItselfSecondary: true, attempts: 0, standing });
   };
 
-test.each<[counts: boolean, what: string, fewerWakes: boolean, happen: Change]>([
-  [true, 'its outage has an incident', true, inOutage({})],
-  [true, 'the standby is paged as down', true, paged('StandbyDown')],
-  [true, 'an old primary is paged as not demoted', true, paged('NotDemoted')],
-  [false, 'fewerWakes is off', false, inOutage({})],
-  [false, 'nothing was paged', true, () => {}],
-  [false, 'the outage has ended', true, inOutage({ downSince: undefined })],
-  [false, 'its incident is resolved', true, inOutage({ incidents: [] })],
-  [false, 'the incident is that of an earlier outage', true, inOutage({ since: instant(ago(10)) })],
-  [false, 'another problem is paged', true, paged('RecordConflict')],
-])('a blind check counts as ProbeRan: %s, if %s', async (counts, _, fewerWakes, happen) => {
-  const it = stage({ config: { ...config, fewerWakes } });
+test.each<[counts: boolean, what: string, happen: Change]>([
+  [true, 'its outage has an incident', inOutage({})],
+  [true, 'the standby is paged as down', paged('StandbyDown')],
+  [true, 'an old primary is paged as not demoted', paged('NotDemoted')],
+  [false, 'nothing was paged', () => {}],
+  [false, 'the outage has ended', inOutage({ downSince: undefined })],
+  [false, 'its incident is resolved', inOutage({ incidents: [] })],
+  [false, 'the incident is that of an earlier outage', inOutage({ since: instant(ago(10)) })],
+  [false, 'another problem is paged', paged('RecordConflict')],
+])('a blind check counts as ProbeRan: %s, if %s', async (counts, _, happen) => {
+  const it = stage();
   await happen(it);
   fails('functions.touchCache')(it);
   await look(it);

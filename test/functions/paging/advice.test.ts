@@ -294,15 +294,12 @@ test.each<[mode: Run['mode'], cooldowns: number]>([
   expect(facts.filter((fact) => printed(fact).includes('until 12:10:00 UTC'))).toHaveLength(cooldowns);
 });
 
-test.each<[fewerWakes: boolean, expected: object]>([
-  [true, { opensIncident: false }],
-  [false, { resolvesKeys: ['APPROVE'] }],
-])('with fewerWakes %s, the page for a late decline has %j, and no outdated evidence', (fewerWakes, expected) => {
+test('the page for a late decline opens no incident, and has no outdated evidence', () => {
   const closedAt = '2026-11-23T12:05:00.000Z';
   const outcome = heldBy('TooFewConfirmations', { heldBy: 'ApprovalDeclined', closedAt });
   const state = { run: aRun({ trigger: 'automatic' }), assessment: assessmentOf() };
-  const page = buildRunOutcomePage({ outcome, state, availability: clients('unserved'), fewerWakes });
-  expect({ opensIncident: page.opensIncident, resolvesKeys: page.resolvesKeys }).toEqual(expected);
+  const page = buildRunOutcomePage({ outcome, state, availability: clients('unserved') });
+  expect({ opensIncident: page.opensIncident, resolvesKeys: page.resolvesKeys }).toEqual({ opensIncident: false });
   expect(page.details).toEqual([]);
   expect(page.facts).toContainEqual(expect.stringContaining('you will be asked again after'));
 });

@@ -59,7 +59,7 @@ test.each([
   ["another datastore's outage shares its incident", 'held', { cache: 'sessions' }, 'shared', 2],
   ['a problem that began with it shares its incident', 'difference', {}, 'shared', 2],
 ] as const)('after the page of an outage, %s', async (_, kind, change, role, pageCount) => {
-  const { ports, settings } = stage({ config: { ...config, pager: true, fewerWakes: 'grouped' } });
+  const { ports, settings } = stage({ config: { ...config, pager: true } });
   const { clock, start, emails: pages } = aPagingRegion();
   const pager = start();
   const send = (pageKind: typeof kind, given: Symptom) =>

@@ -21,15 +21,10 @@ const lost =
     ports.journal.updateOutage('last', { from: undefined, to: { since: at(seconds), told, revision: 1 } });
 const question = { topic: 'question', at: at(480) };
 
-const isWaking = async (
-  it: Stage,
-  { fewerWakes = true as boolean | 'grouped', seconds = 600, ...more } = {},
-): Promise<boolean> => {
+const isWaking = async (it: Stage, { seconds = 600, ...more } = {}): Promise<boolean> => {
   const datastores = { first: sessions, sessions, last: sessions };
   const round = { name: 'sessions', problems: [aProblem('NoStandby')], activeAlerts: missing(seconds), ...more };
-  return (await escalateStandbyLoss(it.ports, { ...round, config: { ...config, datastores, fewerWakes } })).some(
-    opensIncident,
-  );
+  return (await escalateStandbyLoss(it.ports, { ...round, config: { ...config, datastores } })).some(opensIncident);
 };
 
 test.each<[wakes: boolean, what: string, happen: (it: Stage) => unknown]>([
@@ -54,11 +49,8 @@ test.each([
   expect(await isWaking(stage(), { movedAt: at(seconds) } as never)).toBe(expected);
 });
 
-test('it does not open an incident without fewerWakes, or before its page is due', async () => {
-  expect([await isWaking(stage(), { fewerWakes: false }), await isWaking(stage(), { seconds: 60 })]).toEqual([
-    false,
-    false,
-  ]);
+test('it does not open an incident before its page is due', async () => {
+  expect(await isWaking(stage(), { seconds: 60 })).toBe(false);
 });
 
 const pagedAgo = (seconds: number) => missing(87_000).map((one) => ({ ...one, pagedAt: at(seconds) }));
@@ -68,9 +60,8 @@ test.each([
   [false, 'a failover has replaced that Region', { isReplaced: true }],
   [false, 'its page is the daily reminder', { activeAlerts: pagedAgo(86_400) }],
   [true, 'the last page was about an earlier loss', { activeAlerts: pagedAgo(99_000) }],
-])("with 'grouped', it opens an incident: %s, if %s", async (expected, _, round) => {
-  expect(await isWaking(stage(), { fewerWakes: 'grouped', ...round })).toBe(expected);
-  expect(await isWaking(stage(), { fewerWakes: true, ...round })).toBe(true);
+])('it opens an incident: %s, if %s', async (expected, _, round) => {
+  expect(await isWaking(stage(), { seconds: 600, ...round })).toBe(expected);
 });
 
 test.each([

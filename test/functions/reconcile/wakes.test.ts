@@ -278,18 +278,12 @@ const pausing = (seconds: number) => ({
 });
 const paused = (seconds: number) => leading({ rest: { touchResult: writing(false) } }, pausing(seconds));
 
-test.each<[rule: string, AppliedPass, Outage, fewerWakes: boolean, expected: object]>([
-  [
-    'mentions the game day',
-    paused(10),
-    down(),
-    false,
-    { topic: 'held:GameDay', page: { runbookSections: ['Game days'] } },
-  ],
-  ['does not open an incident with fewerWakes', paused(10), down(), true, { page: { opensIncident: false } }],
-  ['opens an incident if the outage outlasts the pause', paused(-10), quiet(120), true, { opensNewIncident: true }],
-])('the home Region of a game day %s', (_, pass, outage, fewerWakes, expected) => {
-  expect(planOngoingOutagePage(pass, { outage, now, fewerWakes })).toMatchObject(expected);
+test.each<[rule: string, AppliedPass, Outage, expected: object]>([
+  ['mentions the game day', paused(10), down(), { topic: 'held:GameDay', page: { runbookSections: ['Game days'] } }],
+  ['does not open an incident', paused(10), down(), { page: { opensIncident: false } }],
+  ['opens an incident if the outage outlasts the pause', paused(-10), quiet(120), { opensNewIncident: true }],
+])('the home Region of a game day %s', (_, pass, outage, expected) => {
+  expect(planOngoingOutagePage(pass, { outage, now })).toMatchObject(expected);
 });
 
 const asking = { ...sessions, policy: { ...sessions.policy, automation: 'approve' } } as const;
@@ -304,13 +298,12 @@ const declinedAt = (seconds: number | undefined, parts: Partial<Observation> = {
 };
 const afterHours = (...incidents: string[]): Outage => ({ ...quiet(3600, ...incidents), since: at(5000) });
 
-test.each<[isQuiet: boolean, what: string, AppliedPass, fewerWakes: boolean]>([
-  [true, 'only a decline blocks the failover', declinedAt(3600), true],
-  [false, 'fewerWakes is off', declinedAt(3600), false],
-  [false, 'nobody has declined', declinedAt(undefined), true],
-  [false, 'no request will follow', declinedAt(3600, { touchResult: failed('dark') }), true],
-])('the hourly page of an outage is quiet: %s, if %s', (isQuiet, _, pass, fewerWakes) => {
-  const due = planOngoingOutagePage(pass, { outage: afterHours('APPROVE'), now, fewerWakes });
+test.each<[isQuiet: boolean, what: string, AppliedPass]>([
+  [true, 'only a decline blocks the failover', declinedAt(3600)],
+  [false, 'nobody has declined', declinedAt(undefined)],
+  [false, 'no request will follow', declinedAt(3600, { touchResult: failed('dark') })],
+])('the hourly page of an outage is quiet: %s, if %s', (isQuiet, _, pass) => {
+  const due = planOngoingOutagePage(pass, { outage: afterHours('APPROVE'), now });
   expect(typeof due !== 'string' && [due.page.kind, due.page.opensIncident === false]).toEqual(['held', isQuiet]);
 });
 

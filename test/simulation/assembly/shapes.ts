@@ -129,8 +129,6 @@ export interface Setting {
   /** Adds `dns.takeover`, with us-west-2 as the takeover Region. `endpoint` overrides the correct endpoint. */
   readonly takeover?: true | { readonly endpoint: string };
   readonly channels?: boolean;
-  readonly wakeOnCompositeAlarms?: false;
-  readonly fewerWakes?: true | 'grouped';
   readonly compact?: true | undefined;
   readonly gameDays?: true;
   /** Every datastore and cache lists `webService` in each of its Regions. */
@@ -164,10 +162,7 @@ export const configOf = (shape: Shape, setting: Setting = {}): Config => {
     pageTo: ['on-call@example.com'],
     ...(hasSpares(shape) && { pager: true }),
     ...(setting.channels && { pager: true, chat: true, dashboard: true }),
-    ...(setting.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
-    ...(setting.fewerWakes && { fewerWakes: setting.fewerWakes }),
     ...(setting.compact && { compact: true }),
-    ...(shape === 'caches' && { backupsOnly: true }),
     ...((shape === 'default' || shape in mixed) && { approveInConsole: true }),
     datastores: Object.fromEntries(datastores),
     ...(caches.length > 0 && { backups: Object.fromEntries(caches) }),

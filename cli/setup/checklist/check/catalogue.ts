@@ -1,6 +1,6 @@
 import type { Config } from '../../../../functions/contract/config.ts';
 import { hasServices } from '../../../../functions/contract/ecs-services.ts';
-import { listConfiguredCaches } from '../../../../functions/contract/protected-caches.ts';
+import { hasDatastores, listConfiguredCaches } from '../../../../functions/contract/protected-caches.ts';
 import { hasBackups } from '../../../../infra/policies/statements.ts';
 import { abbreviateNames } from '../../../output/text.ts';
 import { listCachesWithClients } from '../../export/terraform/caches.ts';
@@ -70,8 +70,7 @@ const listRecoverySteps = (config: Config): Entries => [
     manual('cache-users', ["Check the functions' access string", 'Permissions in the cache']),
   manual('protection', ['Protect the caches from your pipeline', 'Protect your caches']),
   hasBackups(config) && manual('quotas', ['Check the ElastiCache quotas in the recovery Region', 'Rehearse in AWS']),
-  Object.keys(config.datastores).length > 0 &&
-    manual('switchovers', ['Run the trial, and switch over and back', 'Rehearse in AWS']),
+  hasDatastores(config) && manual('switchovers', ['Run the trial, and switch over and back', 'Rehearse in AWS']),
 ];
 
 const listOperationSteps = ({ pageTo, pager, chat }: Config): Entries => [

@@ -1,6 +1,6 @@
 import type { Config } from '../../../../functions/contract/config.ts';
 import { deploymentNames } from '../../../../functions/contract/deployment.ts';
-import { listConfiguredCaches } from '../../../../functions/contract/protected-caches.ts';
+import { hasDatastores, listConfiguredCaches } from '../../../../functions/contract/protected-caches.ts';
 import { type ExportedStack, readmeMarker } from '../export-index.ts';
 import { formatImport } from './blocks.ts';
 import { mapConnectStatements, mapParameterNames } from './caches.ts';
@@ -38,7 +38,7 @@ const describeUsage = (config: Config): string => {
   );
   const inputs: readonly (Attribute | false)[] = [
     ['operator_role_names', '["on-call"]'],
-    !config.backupsOnly && ['approver_role_names', '["team-lead"]'],
+    hasDatastores(config) && ['approver_role_names', '["team-lead"]'],
     ['pipeline_role_names', '["terraform"]'],
     ['ecs_execution_role_names', '["web-execution"]'],
     taskRoles.length > 0 && ['task_role_names', formatBody(taskRoles)],

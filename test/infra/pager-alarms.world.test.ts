@@ -3,8 +3,8 @@ import { everyPart } from './configurations.ts';
 import { memberStack } from './synthesised.ts';
 
 /** The alarms in us-west-2 by name, each with the states that are sent to the pager. */
-const alarmsWith = (fewerWakes: boolean) => {
-  const stack = memberStack({ ...everyPart, fewerWakes, wakeOnCompositeAlarms: false }, 'us-west-2');
+const readAlarms = () => {
+  const stack = memberStack(everyPart, 'us-west-2');
   const idOf = (name: string) =>
     Object.entries(stack.resources).find(([, { Properties }]) => Properties?.TopicName === name)?.[0];
   const alarms = [...stack.ofType('AWS::CloudWatch::Alarm'), ...stack.ofType('AWS::CloudWatch::CompositeAlarm')];
@@ -24,28 +24,27 @@ const alarmsWith = (fewerWakes: boolean) => {
   );
 };
 
-const [before, after] = [alarmsWith(false), alarmsWith(true)];
+const alarms = readAlarms();
 
-test("with fewerWakes, only the dead man's switches reach the pager later, and email still gets every alarm", () => {
-  const changed = [...after].filter(([name, { pager }]) => pager.join() !== before.get(name)?.pager.join());
-  expect(Object.fromEntries(changed.map(([name, { pager }]) => [name, pager]))).toEqual({
+test("the pager gets neither the datastores' composite alarms nor the dead man's switches, but email does", () => {
+  const differing = [...alarms].filter(([, { pager, mail }]) => mail.some((state) => !pager.includes(state)));
+  expect(Object.fromEntries(differing.map(([name, { pager }]) => [name, pager]))).toEqual({
     'failover-sessions-probe-ran': [],
+    'failover-sessions-replication-broken': [],
     'failover-caches-unwatched': ['Alarm'],
     'failover-services-unwatched': ['Alarm'],
-    'failover-checks-stopped': ['Alarm'],
   });
-  expect([...before].filter(([name, { mail }]) => mail.join() !== after.get(name)?.mail.join())).toEqual([]);
+  expect(alarms.get('failover-checks-stopped')?.pager).toEqual(['Alarm']);
 });
 
 test('checks-stopped has both switches in its rule, and no long-running alarm can mask it', () => {
-  const { AlarmRule, ActionsSuppressor } = { ...after.get('failover-checks-stopped')?.properties };
+  const { AlarmRule, ActionsSuppressor } = { ...alarms.get('failover-checks-stopped')?.properties };
   expect(JSON.stringify(AlarmRule)).toMatch(/ALARM\(.*ProbeRan.* OR INSUFFICIENT_DATA\(.*Unwatched/);
   expect(JSON.stringify(ActionsSuppressor)).toContain('ExecutionsTimedOut');
 });
 
-test('probe-ran waits for its first data only with fewerWakes', () => {
-  const warmUps = [before, after].map(
-    (alarms) => alarms.get('failover-sessions-probe-ran')?.properties.WarmUpConfiguration,
-  );
-  expect(warmUps).toEqual([undefined, { WarmUpPeriodDurationInMinutes: 10 }]);
+test('probe-ran waits for its first data', () => {
+  expect(alarms.get('failover-sessions-probe-ran')?.properties.WarmUpConfiguration).toEqual({
+    WarmUpPeriodDurationInMinutes: 10,
+  });
 });
