@@ -33,6 +33,8 @@ export const ReconcileRequest = ReconcileTrigger.extend({
   incidents: z.boolean().optional(),
   /** With `deployment` and `datastore`: also report the last test write. */
   lastWrite: z.boolean().optional(),
+  /** With `deployment`: also report whether the `checks-stopped` alarm is being forwarded. */
+  stoppedChecks: z.boolean().optional(),
 });
 export type ReconcileRequest = z.infer<typeof ReconcileRequest>;
 
@@ -46,6 +48,8 @@ export const RegionInfo = z.object({
   datesMoves: z.boolean().optional(),
   /** The failover blockers that the Region's `Reconcile` last found for the requested datastore. */
   obstacles: z.array(FailoverBlocker).optional(),
+  /** The Region is forwarding its `checks-stopped` alarm to the pager, if requested. 0.9.0 never does. */
+  isForwardingAlarm: z.boolean().optional(),
   /** The reason why the Region cannot take over the requested datastore. */
   inability: z.string().optional(),
   /** The latest game day pause that this Region has recorded for the requested datastore. Absent up to 0.4.0. */

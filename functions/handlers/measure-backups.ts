@@ -26,6 +26,7 @@ import { putOnlyPager } from '../paging/io/pager.ts';
 import { shareIncidents } from '../paging/io/shared-incidents.ts';
 import { createAlarmForwarder, type ForwarderPorts } from '../paging/io/stopped-checks.ts';
 import { settleAll } from '../state/io/settle-all.ts';
+import { listDatastoresInRegion } from '../state/observation.ts';
 
 /** No input field controls what is deleted. */
 const Input = z.object({ source: z.string().optional() });
@@ -34,8 +35,8 @@ const Input = z.object({ source: z.string().optional() });
  * Runs every five minutes. Deletes the clusters of finished tests and, if clients use the other Region, checks whether
  * this Region could host a restore. Every hour, and when invoked manually, it also checks the prerequisites of a
  * configured restore, and then publishes and returns the age in hours of the data in the latest complete backup.
- * Each pass also resolves the incidents of failed runs whose cause has ended, pages what remains after a recovery, and
- * forwards the `checks-stopped` alarm.
+ * Each pass also resolves the incidents of failed runs whose cause has ended, and pages what remains after a recovery.
+ * In a Region without datastores, it forwards the `checks-stopped` alarms.
  */
 export const measureBackups = (ports: RestoreReadinessPorts & ForwarderPorts, settings: Settings) => {
   const forwardAlarm = createAlarmForwarder(ports, settings);
@@ -47,7 +48,7 @@ export const measureBackups = (ports: RestoreReadinessPorts & ForwarderPorts, se
     return settleAll(caches, (name, cache) =>
       checkRestoreReadiness(passPorts, settings, { name, cache, isOnDemand: isForced, sharedIncidents }),
     ).finally(async () => {
-      await forwardAlarm();
+      if (listDatastoresInRegion(settings.config, settings.region).length === 0) await forwardAlarm();
       await ports.pager.flush();
       await resolveRunIncidents(
         ports,

@@ -24,7 +24,7 @@ import { type Invocation, step } from '../middleware/step.ts';
 import { createPassFinisher } from '../paging/io/finish-pass.ts';
 import { scheduledPager } from '../paging/io/pager.ts';
 import { listIncidentsForOtherRegions, shareIncidents } from '../paging/io/shared-incidents.ts';
-import { createAlarmForwarder } from '../paging/io/stopped-checks.ts';
+import { createAlarmForwarder, isForwardingOwnAlarm } from '../paging/io/stopped-checks.ts';
 import { sendTestPage } from '../paging/io/test-page.ts';
 import { buildReconcileFailingPage } from '../paging/pages/unavailable.ts';
 import { buildPrimaryRow } from '../paging/primary-row.ts';
@@ -98,6 +98,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
       datastore: requestedDatastore,
       incidents,
       lastWrite,
+      stoppedChecks,
     }: ReconcileRequest,
     { requestId }: Invocation,
   ): Promise<Record<string, string> | RegionInfo | PagingTest> => {
@@ -119,6 +120,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
         probe,
         gameDayPause: valueOrUndefined(incident)?.gameDayPause,
         incidents: incidents ? await listIncidentsForOtherRegions(ports, settings) : undefined,
+        isForwardingAlarm: stoppedChecks && (await isForwardingOwnAlarm(ports, settings.region)),
         now: ports.clock.now().getTime(),
       });
     }

@@ -10,7 +10,7 @@ import { toPagerMessage } from './pages/pager-only.ts';
 /*
  * Stopped health checks reach the pager through the composite alarm `checks-stopped`, and some pagers drop composite
  * alarms. The functions that are still running therefore forward it under the same name, which other pagers merge into
- * the alarm's own incident. Everything here is pure.
+ * the alarm's own incident. If no function runs in that Region, another Region forwards it. Everything here is pure.
  */
 
 /** Each read is billed. This is also as long as the alarm waits, so a forwarded alarm is never earlier than its own. */
@@ -18,6 +18,13 @@ export const readIntervalMs = 4.5 * minuteMs;
 
 /** One read may fail. After a longer gap, the Region may have been down, and the alarm clears as it recovers. */
 const maxGapMs = 11 * minuteMs;
+
+/** The `checks-stopped` alarm of `region`. */
+export interface WatchedAlarm {
+  readonly config: Config;
+  readonly region: Region;
+  readonly isLocal: boolean;
+}
 
 type Forwarding = 'wait' | 'record' | 'forget' | 'trigger' | 'resolve';
 
@@ -34,23 +41,36 @@ export const planForwarding = (
   return ageMs >= readIntervalMs ? 'trigger' : 'wait';
 };
 
+/** Whether the author of the note has forwarded the alarm, or will with its next read. */
+export const isBeingForwarded = (note: StoppedChecksNote | undefined, now: number): boolean =>
+  note?.trigger ? note.trigger === 'sent' : note !== undefined && getTimestampAgeMs(note.seenAt, now) <= maxGapMs;
+
 export const getStoppedChecksAlarmName = (config: Config): string =>
   deploymentNames(config).operationAlarm('checks-stopped');
 
 export const buildStoppedChecksMessage = (
   event: 'trigger' | 'resolve',
-  { config, region }: { readonly config: Config; readonly region: Region },
+  { config, region, isLocal }: WatchedAlarm,
 ): Message => {
-  const key = getStoppedChecksAlarmName(config);
+  const name = getStoppedChecksAlarmName(config);
+  // The alarm has the same name in every Region, and this Region's own may be firing too.
+  const key = isLocal ? name : `${region}-${name}`;
   if (event === 'resolve')
-    return toPagerMessage(`OK: ${key} in ${region}`, ['The alarm is no longer active.'], { toResolve: [key] });
+    return toPagerMessage(
+      `OK: ${name} in ${region}`,
+      [`The alarm has cleared${isLocal ? '' : `, or ${region} is now reporting it`}.`],
+      { toResolve: [key] },
+    );
   const paragraphs = [
-    advice`Cannot confirm that clients can write: health checks in ${region} have stopped.\nRun: ${gdf('status')}`,
-    'This repeats the CloudWatch alarm of the same name, because some pagers drop composite alarms.',
+    advice`Cannot confirm that clients can write: health checks in ${region} have stopped.
+Run: ${gdf('status')}`,
+    isLocal
+      ? 'This repeats the CloudWatch alarm of the same name, because some pagers drop composite alarms.'
+      : `No function in ${region} has reported this. Check Lambda and EventBridge Scheduler there.`,
     advice`Runbook: ${runbookSection('checks-stopped')}`,
   ];
   return toPagerMessage(
-    `ALARM: ${key} in ${region}`,
+    `ALARM: ${name} in ${region}`,
     paragraphs.map((paragraph) => print(config, paragraph)),
     { toOpen: { key, closedBy: 'page' }, toResolve: [] },
   );

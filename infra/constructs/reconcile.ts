@@ -48,6 +48,7 @@ export class Reconcile extends Construct {
         allow.readClusterSettings,
         allow.invokeWitness,
         allow.warmFences,
+        ...(listLocalDatastores(context).length > 0 ? [allow.forwardAlarms] : []),
       ],
     });
     new EveryMinute(this, 'EveryMinute', { context, target: this.function });

@@ -4,7 +4,7 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import { incidentsOf, parseAlert } from '../explore/pager.ts';
 import { initDefaults } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
-import { away, told } from './with-gdf.ts';
+import { away, home, told } from './with-gdf.ts';
 
 const listIncidents = ({ config, history }: Stage, { dropsComposites }: { dropsComposites: boolean }) => {
   const alerts = history.entries
@@ -14,20 +14,25 @@ const listIncidents = ({ config, history }: Stage, { dropsComposites }: { dropsC
   return incidentsOf({ alerts }).filter(({ key }) => key.endsWith('checks-stopped'));
 };
 
+const stopFunctions = async ({ advance, functions, now }: Stage, names: readonly string[]) => {
+  await advance(6 * minuteMs);
+  const stoppedAt = now();
+  for (const name of names) functions.setSchedule(away, name, false);
+  await advance(22 * minuteMs);
+  const resumedAt = now();
+  for (const name of names) functions.setSchedule(away, name, true);
+  await advance(10 * minuteMs);
+  return { stoppedAt, resumedAt };
+};
+
 test.each([
-  ['Probe', { shape: 'two' }],
-  ['Restart', { shape: 'two', ecsServices: true }],
-  ['WatchCaches', { shape: 'caches', deployment: 'staging' }],
-  ['WatchCaches', { shape: 'backups' }],
-] as const)('while %s is stopped in %j, any pager has one incident', (name, setting) =>
+  [['Probe'], { shape: 'two' }],
+  [['Restart'], { shape: 'two', ecsServices: true }],
+  [['WatchCaches'], { shape: 'caches', deployment: 'staging' }],
+  [['WatchCaches'], { shape: 'backups' }],
+] as const)('while %j is stopped in %j, any pager has one incident', (names, setting) =>
   told({ ...initDefaults, profile: 'economy', ...setting }, async (stage) => {
-    await stage.advance(6 * minuteMs);
-    const stoppedAt = stage.now();
-    stage.functions.setSchedule(away, name, false);
-    await stage.advance(22 * minuteMs);
-    const resumedAt = stage.now();
-    stage.functions.setSchedule(away, name, true);
-    await stage.advance(10 * minuteMs);
+    const { stoppedAt, resumedAt } = await stopFunctions(stage, names);
     for (const dropsComposites of [true, false]) {
       const [incident, ...others] = listIncidents(stage, { dropsComposites });
       expect([incident?.region, others]).toEqual([away, []]);
@@ -35,6 +40,20 @@ test.each([
       expect(incident?.resolvedAt).toBeGreaterThan(resumedAt);
       expect(incident?.resolvedAt).toBeLessThan(Infinity);
     }
+  }),
+);
+
+test.each([
+  ['two', ['Probe', 'Reconcile']],
+  ['caches', ['WatchCaches', 'MeasureBackups']],
+] as const)('if no function of %s runs in a Region, the other Region opens the incident', (shape, names) =>
+  told({ ...initDefaults, profile: 'economy', shape }, async (stage) => {
+    const { stoppedAt, resumedAt } = await stopFunctions(stage, names);
+    const [incident, ...others] = listIncidents(stage, { dropsComposites: true });
+    expect([incident?.region, incident?.subject, others]).toEqual([home, expect.stringContaining(away), []]);
+    expect(incident?.at).toBeLessThanOrEqual(stoppedAt + 17 * minuteMs);
+    expect(incident?.resolvedAt).toBeGreaterThan(resumedAt);
+    expect(incident?.resolvedAt).toBeLessThan(Infinity);
   }),
 );
 

@@ -4,10 +4,11 @@ import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { variables } from '../../../functions/contract/settings.ts';
+import { getWatchedRegion } from '../../../functions/contract/stopped-checks.ts';
 import { codeVersion } from '../files.ts';
 import type { RegionContext } from '../region-context.ts';
 import { createArnBuilder, listLocalDatastores, listPeerRegions } from '../region-context.ts';
-import { grant } from './grant.ts';
+import { combineGrants, grant } from './grant.ts';
 
 /** Permissions for CloudWatch and for invoking the witness and `Reconcile`. */
 export const observationGrants = (context: RegionContext) => {
@@ -15,6 +16,7 @@ export const observationGrants = (context: RegionContext) => {
   const clientRegions = listLocalDatastores(context).flatMap(([, { clientAlarms }]) =>
     clientAlarms.map(({ region }) => region),
   );
+  const watchedRegion = getWatchedRegion(context.config, context.region);
   const readAlarms = (sid: string, regions: readonly string[]) =>
     grant({
       sid,
@@ -49,6 +51,21 @@ export const observationGrants = (context: RegionContext) => {
         .filter(([, datastore]) => getGameDayTarget(datastore) === context.region)
         .flatMap(([name]) => [names.dataArrivingAlarm(name), names.primaryReachableAlarm(name)].map(arn.alarm)),
     }),
+    /** Read the `checks-stopped` alarms of this Region and the next, and ask that Region whether it forwards its own. */
+    forwardAlarms: combineGrants(
+      grant({
+        sid: 'ReadStoppedChecks',
+        actions: ['cloudwatch:DescribeAlarms'],
+        resources: context.config.pager ? ['*'] : [],
+        conditions: { StringEquals: { 'aws:RequestedRegion': [context.region, watchedRegion] } },
+        because: 'DescribeAlarms omits composite alarms unless granted on *.',
+      }),
+      grant({
+        sid: 'AskAboutStoppedChecks',
+        actions: ['lambda:InvokeFunction'],
+        resources: context.config.pager ? [arn.function(deploymentNames(context.config).reconcile, watchedRegion)] : [],
+      }),
+    ),
     invokeWitness: grant({
       sid: 'AskWitness',
       actions: ['lambda:InvokeFunction'],

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { createAlarmForwarder } from '../../../functions/paging/io/stopped-checks.ts';
+import { createAlarmForwarder, isForwardingOwnAlarm } from '../../../functions/paging/io/stopped-checks.ts';
 import type { AlarmView } from '../../../functions/ports.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { stage } from '../../support/ports.ts';
-import { config, metricAlarm, west } from '../../support/sessions.ts';
+import { config, east, metricAlarm, west } from '../../support/sessions.ts';
 
 const key = 'failover-checks-stopped';
 const [firing, clear] = [{ state: 'ALARM' }, { state: 'OK' }] as const;
@@ -67,5 +67,33 @@ test.each([
   const { ports, settings, hooks, reality } = stage({ config: { ...config, pager } });
   const forward = createAlarmForwarder(ports, settings);
   for (let pass = 0; pass < 10; pass++, reality.now += minuteMs) await forward();
-  expect(hooks.calls.filter((call) => call.startsWith('monitoring.readAlarms'))).toHaveLength(expected);
+  expect(hooks.calls.filter((call) => call.startsWith(`monitoring.readAlarms ${west}`))).toHaveLength(expected);
+});
+
+test("another Region's alarm has its own incident, until that Region forwards it", async () => {
+  const { alarms, ports, read } = aRegion();
+  const remoteKey = `${east}-${key}`;
+  alarms.set(east, [metricAlarm(key, { kind: 'composite' })]);
+  Object.assign(ports.functions, { isForwardingAlarm: () => Promise.reject(new Error('Lambda is down')) });
+  await read([0, clear], [5, clear]);
+  Object.assign(ports.functions, { isForwardingAlarm: async () => true });
+  expect(await read([5, clear])).toEqual([
+    { toOpen: { key: remoteKey, closedBy: 'page' }, toResolve: [] },
+    { toResolve: [remoteKey] },
+  ]);
+});
+
+// biome-ignore format: one story on each line
+test.each<[expected: boolean, when: string, readonly Read[], minutesLater: number, isTopicDown?: true]>([
+  [false, 'it has not read the alarm', [], 0],
+  [true, 'it will with its next read', [[0, firing]], 5],
+  [false, 'it stopped after its first read', [[0, firing]], 12],
+  [true, 'it has sent the trigger', [[0, firing], [5, firing]], 60],
+  [false, 'its topic rejects the trigger', [[0, firing], [5, firing]], 0, true],
+])('a Region reports that it forwards its alarm: %s, if %s', async (expected, _, reads, minutes, isTopicDown = undefined) => {
+  const { hooks, ports, read, reality } = aRegion();
+  if (isTopicDown) hooks.fail('pager.notify');
+  await read(...reads);
+  reality.now += minutes * minuteMs;
+  expect(await isForwardingOwnAlarm(ports, west)).toBe(expected);
 });
