@@ -113,6 +113,7 @@ test('gdf destroy names the clients that must move, whichever stack lists them',
     sessions: [
       'readers of /failover/sessions/*',
       'users of sessions.example.internal',
+      'proxies and other readers of the key',
       'the ECS service production/web',
     ],
   }));

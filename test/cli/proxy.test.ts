@@ -62,7 +62,7 @@ test.each<[string, (id: string) => Answer, RegExp]>([
 });
 
 test.each([
-  ['sessions', { announcePrimary: false }, 'set announcePrimary: true'],
+  ['sessions', { announcePrimary: false }, 'remove announcePrimary: false'],
   ['sessions', { access: { tls: true, auth: { iam: { user: 'failover' } } } }, 'sign a token for each member'],
   ['sessions', { clusterMode: true }, 'is in cluster mode'],
   ['catalog', {}, 'restart your service'],

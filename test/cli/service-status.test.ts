@@ -67,7 +67,13 @@ test("the status does not advise starting or leaving a service that could not be
 
 test('a service that has the current endpoint but no path prevents the all-clear, but the exit status is still 0', () => {
   const groups = Object.keys(network).map((name) => ({ kind: 'parameter', name, state: 'served' }) as const);
-  const cache = { ...sessions, dns: 'none' as const, network, ecsServices: { [east]: [web], [west]: [web] } };
+  const cache = {
+    ...sessions,
+    dns: 'none' as const,
+    announcePrimary: false,
+    network,
+    ecsServices: { [east]: [web], [west]: [web] },
+  };
   const headlineWith = (isIdle?: true) =>
     buildStatusReport(
       { clients: { state: 'served', detail: 'a test write passed', groups }, notes: [], steps: [] },

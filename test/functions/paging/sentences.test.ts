@@ -375,7 +375,6 @@ test.each<[what: string, page: Page, troubles: Partial<Page>]>([
     buildApprovalReminderPage({ ...inOutage, availability: unserved, request: separation }),
     { opensKey: 'SEPARATE' },
   ],
-  ['a declined request', closed(declined), { resolvesKeys: ['APPROVE'] }],
   [
     'the resolution of a Reconcile error',
     settled(['AccessDenied']),

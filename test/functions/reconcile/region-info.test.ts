@@ -8,10 +8,12 @@ const received = (...given: Parameters<typeof buildRegionInfo>) =>
   RegionInfo.parse(JSON.parse(JSON.stringify(buildRegionInfo(...given))));
 
 test('a healthy Region describes only its deployment', () => {
-  expect(received({ config, region: west }, { state: undefined, now })).toEqual({
-    deployment: 'unknown',
-    datesMoves: true,
-  });
+  expect(received({ config: configWith({ announcePrimary: false }), region: west }, { state: undefined, now })).toEqual(
+    {
+      deployment: 'unknown',
+      datesMoves: true,
+    },
+  );
 });
 
 test('the response reaches the other Region with the member names that existing releases read', () => {

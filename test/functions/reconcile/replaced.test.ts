@@ -133,7 +133,9 @@ test('a muted problem stays muted while the cache of a replaced primary is down'
 });
 
 test('the key stays without announcePrimary, and while automation is off', () => {
-  expect(getFencingEpoch(passOf({ rest: { ...inDns, datastore: sessions } }))).toBeUndefined();
+  expect(
+    getFencingEpoch(passOf({ rest: { ...inDns, datastore: { ...sessions, announcePrimary: false } } })),
+  ).toBeUndefined();
   expect(getFencingEpoch(passOf({ rest: { ...inDns, automation: 'off' } }))).toBeUndefined();
 });
 
