@@ -29,6 +29,7 @@ export const releases = {
   '0.7.0': 'c80d5e12',
   /** Has no record of incidents, and sends each page only once. */
   '0.8.0': '0c0dde6e',
+  '0.9.0': '5b2f7ba2',
 } as const;
 export type Release = keyof typeof releases;
 
