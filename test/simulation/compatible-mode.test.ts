@@ -52,22 +52,21 @@ test('a switchover in compatible mode points the DNS record to the primary endpo
     expect(stage.see.record()).toBe(stage.see.host(away));
   }));
 
-withRelease.each([
-  ['default', home, away],
-  ['spares', away, home],
-] as const)('%s: an upgrade keeps the configuration endpoint that a release published', async (shape, ...regions) => {
-  const [code, upgraded] = [await releasedHandlers('0.6.0'), new Set<string>()];
-  const story = async (stage: Stage): Promise<void> => {
-    const before = observe(stage);
-    expect(stage.see.published(away)).toHaveProperty('configuration');
-    for (const region of regions) {
-      upgraded.add(region);
-      for (const name of ['Restart', ...(shape === 'spares' ? ['WatchCaches'] : ['Probe', 'Reconcile'])])
-        stage.functions.kill(region, name);
+withRelease.each(['default', 'spares'] as const)(
+  '%s: clients keep the configuration endpoint that 0.6.0 has published',
+  async (shape) => {
+    const code = await releasedHandlers('0.6.0');
+    let isUpgraded = false;
+    const story = async (stage: Stage): Promise<void> => {
+      const before = observe(stage);
+      expect(stage.see.published(away)).toHaveProperty('configuration');
+      isUpgraded = true;
+      for (const region of stage.regions) stage.functions.redeploy(region);
       await stage.advance(5 * minuteMs);
       expect(observe(stage)).toEqual(before);
-    }
-  };
-  const setting = { shape, ecsServices: true, prepare: enterCompatibleMode } as const;
-  await told(setting, story, (region) => (upgraded.has(region) ? undefined : code));
-});
+    };
+    await told({ shape, ecsServices: true, prepare: enterCompatibleMode }, story, () =>
+      isUpgraded ? undefined : code,
+    );
+  },
+);

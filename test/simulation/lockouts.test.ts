@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { skipped, withRelease } from '../upgrade/played.ts';
-import { releasedHandlers } from '../upgrade/released.ts';
+import { newestRelease, releasedHandlers } from '../upgrade/released.ts';
 import { away, home, told } from './with-gdf.ts';
 
 const pagesOf = ({ see }: Stage) =>
@@ -110,20 +110,20 @@ test('an approver is told that the primary still receives writes', () =>
     stage.network.mend(home, home, 'cache');
   }));
 
-withRelease.each([
-  [home, /security group may be blocking the health checks, or a slow command/],
-  [away, /a write in us-east-1 itself failed: .*timed out \(connect\)\.$/m],
-])(`a test write that times out is understood while %s runs 0.6.0${skipped}`, async (oldRegion, line) => {
-  const code = await releasedHandlers('0.6.0');
-  const story: Parameters<typeof told>[1] = async (stage, gdf) => {
-    await gdf('gdf backup');
-    lockOut(stage);
-    await stage.advance(2 * minuteMs);
-    expect((await gdf(`gdf restore catalog --region ${away} --dry-run`)).text).toMatch(line);
-    stage.network.mend(home, home, 'cache');
-  };
-  await told('spares', story, (region) => (region === oldRegion ? code : undefined));
-});
+withRelease.each([home, away])(
+  `a timeout is understood while %s runs ${newestRelease}${skipped}`,
+  async (oldRegion) => {
+    const code = await releasedHandlers(newestRelease);
+    const story: Parameters<typeof told>[1] = async (stage, gdf) => {
+      await gdf('gdf backup');
+      lockOut(stage);
+      await stage.advance(2 * minuteMs);
+      expect((await gdf(`gdf restore catalog --region ${away} --dry-run`)).text).toMatch(/Connections time out/);
+      stage.network.mend(home, home, 'cache');
+    };
+    await told('spares', story, (region) => (region === oldRegion ? code : undefined));
+  },
+);
 
 test('a lockout before the first publication is paged with its possible cause, and gdf names it too', () =>
   told({ shape: 'default', prepare: lockOut }, async (stage, gdf) => {

@@ -5,7 +5,7 @@ import { backUpAll, collectIncidents, initDefaults } from '../stage/nights.ts';
 import { missingRule, rotatePassword, rotationAndRepair, storePassword } from '../stage/shared-causes.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { skipped, withRelease } from '../upgrade/played.ts';
-import { releasedHandlers } from '../upgrade/released.ts';
+import { newestRelease, releasedHandlers } from '../upgrade/released.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
 const asInit = (shape: Shape) => ({ ...initDefaults, profile: 'economy', shape }) as const;
@@ -69,12 +69,11 @@ describe.each<[string, Shape, string]>([
       }),
   );
 
-  withRelease.each([home, away])(`opens an incident in each Region while %s runs 0.7.0${skipped}`, async (old) => {
-    const code = await releasedHandlers('0.7.0');
+  withRelease.each([home, away])(`opens one incident while %s runs ${newestRelease}${skipped}`, async (old) => {
+    const code = await releasedHandlers(newestRelease);
     await told(
       asInit(shape),
-      async (stage) =>
-        expect(openRegions(await collectIncidents(stage, rotatePassword)).toSorted()).toEqual([home, away]),
+      async (stage) => expect(openRegions(await collectIncidents(stage, rotatePassword))).toHaveLength(1),
       (region) => (region === old ? code : undefined),
     );
   });

@@ -4,8 +4,6 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import type { Incident } from '../explore/pager.ts';
 import { collectIncidents, initDefaults } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
-import { skipped, withRelease } from '../upgrade/played.ts';
-import { releasedHandlers } from '../upgrade/released.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
 const setting = { ...initDefaults, profile: 'economy', shape: 'secret' } as const;
@@ -115,15 +113,3 @@ test("if only the primary Region's secret is corrected, the end of the outage sa
     await stage.advance(8 * minuteMs);
     expect(findPage(stage, /^OK.*outage/)).toContain('Still open: StandbyDown');
   }));
-
-withRelease.each([home, away])(`a stale secret is paged as an outage while %s runs 0.8.0${skipped}`, async (old) => {
-  const code = await releasedHandlers('0.8.0');
-  await told(
-    setting,
-    async (stage) => {
-      expect(summarise(await collectIncidents(stage, () => rotate(stage)))).toEqual([`${away} HELD open`]);
-      expect(stage.history.entries.filter(({ detail }) => detail?.message === 'step failed')).toEqual([]);
-    },
-    (region) => (region === old ? code : undefined),
-  );
-});

@@ -69,7 +69,6 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/docs/entry-point.world.test.ts',
   ],
   'Further upgrades. test/upgrade/upgrade.test.ts plays a failover and a restore with the newest release.': [
-    'test/upgrade/earlier-releases.test.ts',
     'test/upgrade/newest-release.test.ts',
     'test/upgrade/open-incidents.test.ts',
     'test/upgrade/restore-notes.test.ts',

@@ -17,7 +17,7 @@ import { testSideBySide } from '../support/side-by-side.ts';
 import { east, look, outageUntil, reconcile, run, settledWorld, stop, watch, west } from '../support/world.ts';
 import { skipWaits } from '../world/fast-clock.ts';
 import { skipped, withRelease } from './played.ts';
-import { newestRelease, type Release, releasedAssembly } from './released.ts';
+import { newestRelease, releasedAssembly } from './released.ts';
 import { LiveStack } from './stack-update.ts';
 
 /*
@@ -34,18 +34,18 @@ const createMs = 4 * minuteMs;
 const compact = { ...config, compact: true };
 
 const upgrades = [
-  ['0.5.0', 'without compact', config, config],
-  ['0.5.0', 'that turns compact on', config, compact],
-  [newestRelease, 'with compact', compact, compact],
+  ['without compact', config, config],
+  ['that turns compact on', config, compact],
+  ['with compact', compact, compact],
 ] as const;
 
-const releasedAssemblies = new Map<Release, string>();
+const releasedAssemblies = new Map<Config, string>();
 const currentAssemblies = new Map<Config, Assembly>();
 beforeAll(async () => {
   if (skipped) return;
-  for (const [release, , previous, next] of upgrades) {
-    if (!releasedAssemblies.has(release)) releasedAssemblies.set(release, releasedAssembly(release, previous));
-    if (!currentAssemblies.has(next)) currentAssemblies.set(next, readAssembly(await getCloudAssembly(next)));
+  for (const each of [config, compact]) {
+    releasedAssemblies.set(each, releasedAssembly(newestRelease, each));
+    currentAssemblies.set(each, readAssembly(await getCloudAssembly(each)));
   }
 });
 
@@ -54,16 +54,16 @@ afterAll(() => Promise.all(worlds.map((world) => world.stop())));
 
 // Most of a story is spent on calls to the lost Region, which time out in real time, so the stories run side by side.
 testSideBySide(
-  upgrades.map(([release, how, previous, next]) => [
-    `runs that began on ${release} succeed after an upgrade ${how}${skipped}`,
-    () => play(release, { previous, next }),
+  upgrades.map(([how, previous, next]) => [
+    `runs that began on ${newestRelease} succeed after an upgrade ${how}${skipped}`,
+    () => play({ previous, next }),
   ]),
   { add: withRelease, timeoutMs: 10 * minuteMs },
 );
 
-const play = async (release: Release, { previous, next }: Record<'previous' | 'next', Config>): Promise<void> => {
+const play = async ({ previous, next }: Record<'previous' | 'next', Config>): Promise<void> => {
   const assembly = currentAssemblies.get(next) as Assembly;
-  const { world, stacks } = await inTurn(() => deploy(releasedAssemblies.get(release) as string, previous));
+  const { world, stacks } = await inTurn(() => deploy(releasedAssemblies.get(previous) as string, previous));
   const rolesBefore = rolesOfRestart(world);
   expect(rolesBefore).not.toContain(undefined);
 

@@ -1,3 +1,3 @@
 import { testUpgrades, upgrades } from './play.ts';
 
-testUpgrades(upgrades.newest);
+testUpgrades(upgrades.slow);

@@ -8,9 +8,7 @@ import { backUpAll, collectIncidents, initDefaults } from '../stage/nights.ts';
 import { rotatePassword, storePassword } from '../stage/shared-causes.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { skipped, withRelease } from './played.ts';
-import { releasedHandlers } from './released.ts';
-
-/* 0.8.0 is the last release without the record of incidents. */
+import { newestRelease, type Release, releasedHandlers } from './released.ts';
 
 type Part = (stage: Stage, gdf: Gdf['run']) => Promise<unknown> | unknown;
 
@@ -46,18 +44,21 @@ const causes: Readonly<Record<string, Cause>> = {
   },
 };
 
-/** The Regions that run the release when the cause begins, and then after each deployment. */
 const [home, away] = ['us-east-1', 'us-west-2'];
-const deployments: Readonly<Record<string, readonly (readonly string[])[]>> = {
-  'an upgrade, one Region at a time': [[home, away], [home], []],
-  'a downgrade, one Region at a time': [[], [home], [home, away]],
-  'a downgrade and another upgrade': [[], [home, away], []],
+
+/** A release, and the Regions that run it when the cause begins and after each deployment. */
+const deployments: Readonly<Record<string, readonly [Release, ...(readonly string[])[]]>> = {
+  'an upgrade, one Region at a time': [newestRelease, [home, away], [home], []],
+  'a downgrade, one Region at a time': [newestRelease, [], [home], [home, away]],
+  'an upgrade, a rollback and another upgrade': [newestRelease, [home, away], [], [home, away], []],
+  // The last release that stored its incidents only in notes.
+  'the import of what 0.8.0 stored': ['0.8.0', [home, away], []],
 };
 
 for (const [cause, { shape, begin, end }] of Object.entries(causes))
-  for (const [deployment, [first = [], ...later]] of Object.entries(deployments))
+  for (const [deployment, [release, first = [], ...later]] of Object.entries(deployments))
     withRelease(`${cause} keeps its one incident through ${deployment}, and resolves it${skipped}`, async () => {
-      const code = await releasedHandlers('0.8.0');
+      const code = await releasedHandlers(release);
       let old = first;
       const story = async (stage: Stage, gdf: Gdf['run']): Promise<void> => {
         await backUpAll(stage, gdf);

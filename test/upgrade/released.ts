@@ -7,27 +7,18 @@ import { temporaryAssembly } from '../../infra/synthesise.ts';
 import { type Code, loadHandlers } from '../simulation/functions/handlers.ts';
 
 /**
- * The commit of each release, oldest first. Later versions must be able to read what a release stored, and must work
- * alongside Regions that still run it. Add a release here before you raise the version past it.
+ * The commit of each release, oldest first. This version must work beside the newest, and open what all of them stored.
+ * Add a release here before you raise the version past it.
  */
 export const releases = {
-  /** An early build of 0.1.0, which does not support switchovers. */
   '0.1.0-early': 'b4ee79d',
-  /** Does not store addresses or support `dns.takeover`. */
   '0.1.0': '3bc082e',
-  /** Does not have the key that identifies the primary. */
   '0.2.0': '644b9caf',
-  /** Does not date its moves. */
   '0.3.0': 'ddfd381b',
-  /** Does not support spares, serverless caches or `ecsServices`. */
   '0.4.0': 'c108f51f',
-  /** Does not support empty restores, and does not publish `url` or `address`. */
   '0.5.0': '5c0a4a8d',
-  /** Uses wildcards in every large unnamed stack, even with `compact`. */
   '0.6.0': 'c6d9ecbf',
-  /** Does not tell other Regions which incidents are open. */
   '0.7.0': 'c80d5e12',
-  /** Has no record of incidents, and sends each page only once. */
   '0.8.0': '0c0dde6e',
   '0.9.0': '5b2f7ba2',
 } as const;
@@ -35,7 +26,7 @@ export type Release = keyof typeof releases;
 
 export const versions = Object.keys(releases) as readonly Release[];
 
-/** Use this unless a test is about something that only a particular release does or lacks. */
+/** The only release that may run beside this version, or replace it in a rollback. */
 export const newestRelease = versions.at(-1) as Release;
 
 export const isBefore = (release: Release, other: Release): boolean =>

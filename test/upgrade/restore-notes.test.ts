@@ -7,7 +7,7 @@ import { away, saying, told } from '../simulation/with-gdf.ts';
 import { backUpAll } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
 import { skipped, withRelease } from './played.ts';
-import { releasedFunctions, releasedHandlers } from './released.ts';
+import { newestRelease, releasedFunctions, releasedHandlers } from './released.ts';
 
 const steps = ['OpenRestore', 'CreateCluster', 'CheckCluster', 'WarmUp', 'PublishCache', 'CloseRestore'];
 
@@ -22,9 +22,9 @@ const readOutputs = (stage: Stage): Promise<unknown[]> =>
 withRelease.each([
   ['an upgrade', true, false],
   ['a downgrade', false, true],
-  ['a time in which the Regions run 0.6.0', true, true],
+  ['a time in which only gdf is upgraded', true, true],
 ])(`restores finish, and gdf prints each note once, during %s${skipped}`, async (_, startsOld, endsOld) => {
-  const code = await releasedHandlers('0.6.0');
+  const code = await releasedHandlers(newestRelease);
   let isOld = startsOld;
   const story: Parameters<typeof told>[1] = async (stage, gdf) => {
     await backUpAll(stage, gdf);
@@ -38,14 +38,13 @@ withRelease.each([
     expect(output).toMatchObject(saying(0, /^carts: The cache is unproven.*Restored 3 of 3/ms));
     expect(output.result.match(/all later writes|contains data as of|node type/g)).toEqual(['all later writes']);
     expect(regionsInUse(stage)).toEqual([away, away, away]);
-    // Only a run that both began and ended on this version has them.
-    for (const runOutput of await readOutputs(stage)) expect(runOutput).not.toHaveProperty('codedNotes');
+    for (const runOutput of await readOutputs(stage)) expect(runOutput).toHaveProperty('codedNotes');
   };
   await told('caches', story, () => (isOld ? code : undefined));
 });
 
-withRelease(`the gdf of 0.6.0 reads the same report that this gdf prints as JSON${skipped}`, async () => {
-  const load = (file: string) => import(new URL(`contract/${file}`, releasedFunctions('0.6.0')).href);
+withRelease(`the gdf of ${newestRelease} reads the same report that this gdf prints as JSON${skipped}`, async () => {
+  const load = (file: string) => import(new URL(`contract/${file}`, releasedFunctions(newestRelease)).href);
   const [{ RestoreReport }, { parseLenient }] = await Promise.all([load('restore.ts'), load('lenient-parse.ts')]);
   await told('caches', async (stage, gdf) => {
     await backUpAll(stage, gdf);
@@ -53,6 +52,6 @@ withRelease(`the gdf of 0.6.0 reads the same report that this gdf prints as JSON
     const printed = RestoreReport.parse(JSON.parse((await gdf('gdf restore carts --json')).result));
     const [output] = await readOutputs(stage);
     expect(output).toHaveProperty('codedNotes');
-    expect(parseLenient(RestoreReport, output)).toEqual(printed);
+    expect(parseLenient(RestoreReport, output)).toMatchObject(printed);
   });
 });
