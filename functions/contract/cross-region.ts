@@ -44,7 +44,7 @@ export const RegionInfo = z.object({
   deployment: z.string().optional(),
   /** The datastores with `announcePrimary`. Absent before 0.3.0. */
   announces: z.array(z.string()).optional(),
-  /** The Region derives the epoch of a cutover from the clock. Absent up to 0.3.0. */
+  /** Always true. A Region on 0.9.0 derives its epochs from the clock only if every other Region reports this. */
   datesMoves: z.boolean().optional(),
   /** The failover blockers that the Region's `Reconcile` last found for the requested datastore. */
   obstacles: z.array(FailoverBlocker).optional(),

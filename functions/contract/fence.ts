@@ -28,15 +28,9 @@ export const FenceRequest = z.strictObject({
    * pause writes.
    */
   until: z.number(),
-  /**
-   * Requests `changes` in the response. Earlier versions reject both a request with `count` and a response with
-   * `changes`.
-   */
+  /** Requests `changes` in the response. */
   count: z.literal(true).optional(),
-  /**
-   * Has no effect. Earlier versions treat any request with this field as a warm-up, which keeps them from failing on
-   * `count`.
-   */
+  /** Has no effect. A Region on 0.9.0 sends it together with `count`. */
   warmUp: z.literal(false).optional(),
 });
 export type FenceRequest = z.infer<typeof FenceRequest>;

@@ -358,10 +358,7 @@ export const ReconcileMemory = z.object({
   successor: Successor.optional().catch(undefined),
   /** The other Regions that may act as a primary. See reconcile/two-primaries.ts. Absent up to release 0.8.0. */
   undemoted: z.array(Region).optional().catch(undefined),
-  /**
-   * The last time that each other Region reported that it derives cutover epochs from the clock, as a Unix timestamp in
-   * milliseconds. See state/releases.ts.
-   */
+  /** Never written or used. An item stored by 0.4.0 to 0.9.0 may have it. */
   datingSeenAt: z.record(z.string(), z.number()).optional().catch(undefined),
   /** Previously published endpoints, oldest first. A DNS record that points to one of them is recognised as ours. */
   knownHosts: z.array(z.string()).optional(),

@@ -180,10 +180,7 @@ export const TouchResponse = z.strictObject({
     .optional(),
   control: z.strictObject({ reach: Reachability }).optional(),
   names: z.array(DnsLookup).optional(),
-  /**
-   * The same as in `RegionInfo`. Only present in the response to a request with an empty list of names. Every release
-   * accepts that request, and the releases that would reject this member never send it to another Region.
-   */
+  /** The same as in `RegionInfo`. Only present in the response to a request with an empty list of names. */
   datesMoves: z.boolean().optional(),
   /** Only present in the response to the request from `buildSparesRequest`. */
   spares: z.array(Cluster).optional(),

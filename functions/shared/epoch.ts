@@ -70,17 +70,14 @@ const maxClockCounter = 2 ** 31 - 1;
 interface Cutover {
   readonly region: Region;
   readonly unreadableRegions: readonly Region[];
-  /**
-   * The time of the cutover, as a Unix timestamp in milliseconds. Undefined if the epoch must not be derived from the
-   * clock.
-   */
-  readonly at: number | undefined;
+  /** The time of the cutover, as a Unix timestamp in milliseconds. */
+  readonly at: number;
 }
 
 /** Like `nextEpoch`, but the counter is at least the number of seconds since 2026, as in a hybrid logical clock. */
 export const getCutoverEpoch = (
   highest: Epoch | undefined,
-  { region, unreadableRegions: unreadRegions, at = counterZeroAt }: Cutover,
+  { region, unreadableRegions: unreadRegions, at }: Cutover,
 ): Epoch => {
   const nextValue = getNextEpoch(highest, region, unreadRegions);
   const seconds = Math.floor((at - counterZeroAt) / 1000);

@@ -3,6 +3,8 @@ import type { AlarmView, GroupView, MemberView } from '../../functions/ports.ts'
 
 /** A realistic date, so that a mistake in date arithmetic does not pass by accident. */
 export const now = Date.parse('2026-11-23T12:00:00.000Z');
+/** The counter of a cutover at `now`: the seconds since the start of 2026. */
+export const clockCounter = 326.5 * 86_400;
 export const ago = (seconds: number): number => now - seconds * 1000;
 export const instant = (ms: number): string => new Date(ms).toISOString();
 

@@ -30,20 +30,26 @@ const primary = () => cluster.getNodes(west)[0]?.control;
 /** Pastes the block with these settings, as a user that has the access string from docs/deploy.md. */
 const breakGlass = (settings: Readonly<Record<string, string>>): Promise<string> =>
   shell.paste(
-    `export REDISCLI_AUTH=${functionCredentials.password}\n${blockOf('Break glass', { user: functionCredentials.username, dated: 'no', ...settings })}`,
+    `export REDISCLI_AUTH=${functionCredentials.password}\n${blockOf('Break glass', { user: functionCredentials.username, ...settings })}`,
   );
 
-/** The tests run sequentially in the same sandbox, so the counter increases. */
+/** Ahead of the clock, so that each counter is known. The tests run sequentially in the same sandbox, so it increases. */
+const base = 4_000_000_000;
+
 withTools('the block detects cluster mode, supports TLS, auth and plain parameters, and sets no key', async () => {
   await world.orchestrator.remove();
-  const before = '{"epoch":{"counter":9,"region":"us-east-1"}}';
+  const before = JSON.stringify({ epoch: { counter: base + 9, region: 'us-east-1' } });
   await shell.paste(
     `aws ssm put-parameter --region ${west} --name /failover/sessions/endpoint --type String --overwrite --value '${before}'`,
   );
   const seen = watch(world);
   await breakGlass({ plain: 'ecs' });
   const { configuration } = cluster.hosts[west] ?? {};
-  expect(published(world, west)).toMatchObject({ epoch: { counter: 10, region: west }, configuration, tls: true });
+  expect(published(world, west)).toMatchObject({
+    epoch: { counter: base + 10, region: west },
+    configuration,
+    tls: true,
+  });
   expect(published(world, west)).not.toHaveProperty('primary');
   const plain = ['configuration', 'region', 'cluster-id', 'url', 'address'].map((each) =>
     world.ssm.value(west, `/failover/sessions/${each}`),
@@ -57,18 +63,18 @@ withTools('the block detects cluster mode, supports TLS, auth and plain paramete
 withTools('without a group, the block does not promote a cluster or publish a separation', async () => {
   const seen = watch(world);
   await breakGlass({ group: '' });
-  expect(published(world, west)).toMatchObject({ epoch: { counter: 11 } });
+  expect(published(world, west)).toMatchObject({ epoch: { counter: base + 11 } });
   expect(published(world, west)).not.toHaveProperty('separated');
   expect(seen.promotions()).toEqual([]);
 });
 
 const keys: readonly [what: string, command: string, value: string, counter: number][] = [
-  ['behind the parameter', 'SET', '3 us-east-1', 12],
-  ['ahead of the parameter', 'SET', '090 us-east-1', 91],
-  ['invalid', 'SET', '500 us-east-1\n', 92],
-  ['at the highest possible epoch', 'SET', '999999999999 us-east-1', 93],
-  ['so high that no failover could follow', 'SET', '999999999998 us-east-1', 94],
-  ['of another type', 'RPUSH', '500 us-east-1', 95],
+  ['behind the parameter', 'SET', '3 us-east-1', base + 12],
+  ['ahead of the parameter', 'SET', `0${base + 90} us-east-1`, base + 91],
+  ['invalid', 'SET', `${base + 500} us-east-1\n`, base + 92],
+  ['at the highest possible epoch', 'SET', '999999999999 us-east-1', base + 93],
+  ['so high that no failover could follow', 'SET', '999999999998 us-east-1', base + 94],
+  ['of another type', 'RPUSH', `${base + 500} us-east-1`, base + 95],
 ];
 for (const [what, command, value, counter] of keys)
   withTools(`the key and the parameter get the same new epoch if the key was ${what}`, async () => {

@@ -141,17 +141,18 @@ test('a restore leaves clients with a cluster that serves them, although both pa
 
 test('a Region that never copied the parameter restores under an epoch above the one in DNS', async () => {
   const { ports, written } = worldOf(home);
-  const txt = { type: 'TXT', ttl: 5, values: [`"3 ${home}"`], isUnsupported: false };
+  const aheadOfClock = 90_000_000;
+  const txt = { type: 'TXT', ttl: 5, values: [`"${aheadOfClock} ${home}"`], isUnsupported: false };
   const others = {
     parameters: { read: async (region: string) => (region === home ? dark : answer(undefined)), write: async () => 1 },
-    functions: { touchCache: async () => ({ remote: { wrote: true }, names: [{ txt: [`3 ${home}`] }] }) },
+    functions: { touchCache: async () => ({ remote: { wrote: true }, names: [{ txt: [`${aheadOfClock} ${home}`] }] }) },
     records: {
       read: async (_: string, name: string) => (name === Object(catalog.dns).record ? [] : [txt]),
       change: async () => 'a change',
     },
   };
   const published = await publish({ ports: { ...ports, ...others } as never, written }, {}, { catalog });
-  expect(published).toMatchObject({ record: { epoch: { counter: 4, region: away } }, degraded: [] });
+  expect(published).toMatchObject({ record: { epoch: { counter: aheadOfClock + 1, region: away } }, degraded: [] });
 });
 
 test('a restored copy of a Global Datastore never receives clients, and the datastore is backed up as before', async () => {

@@ -4,7 +4,7 @@ import { planCalls } from '../../../functions/failover/dry-run.ts';
 import type { PlannedDns } from '../../../functions/publication/dns-blockers.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, failed, primaryLost, recordOf, shardLook } from '../../support/readings.ts';
-import { east, endpointOf, groupView, memberView, sessions, west } from '../../support/sessions.ts';
+import { clockCounter, east, endpointOf, groupView, memberView, sessions, west } from '../../support/sessions.ts';
 
 const calls = ['elasticache:Failover', 'elasticache:Disassociate', 'ssm:', 'route53:'] as const;
 type Call = (typeof calls)[number];
@@ -23,7 +23,7 @@ test('a dry run plans each call of a failover in order, with the value before an
   expect(promotion).toMatchObject({ before: `primary ${east}`, after: expect.stringContaining('sessions-usw2') });
   expect(separation?.after).toContain('cannot be undone');
   expect(JSON.parse(publication?.before ?? '')).toEqual(recordOf(east, 1));
-  expect(publication?.after).toContain('"epoch":{"counter":2,"region":"us-west-2"}');
+  expect(publication?.after).toContain(`"epoch":{"counter":${clockCounter},"region":"us-west-2"}`);
   expect(dns).toMatchObject({ before: endpointOf(east), after: endpointOf(west) });
 });
 
@@ -39,10 +39,10 @@ test.each<[call: Call, where: string, parts: Partial<Observation>]>([
 });
 
 test.each([
-  [{ epoch: { counter: 1, region: east } }, '1 us-east-1', '2 us-west-2'],
-  [{ epoch: { counter: 40, region: east } }, '40 us-east-1', '41 us-west-2'],
-  [{ epoch: { counter: 40, region: west } }, '40 us-west-2', '40 us-west-2'],
-  [{}, 'no epoch', '2 us-west-2, unless another Region lacks announcePrimary'],
+  [{ epoch: { counter: 1, region: east } }, '1 us-east-1', `${clockCounter} us-west-2`],
+  [{ epoch: { counter: 40_000_000, region: east } }, '40000000 us-east-1', '40000001 us-west-2'],
+  [{ epoch: { counter: 40_000_000, region: west } }, '40000000 us-west-2', '40000000 us-west-2'],
+  [{}, 'no epoch', `${clockCounter} us-west-2, unless another Region lacks announcePrimary`],
 ])('the key that identifies the primary is planned as it would be written: %j', (announcement, before, after) => {
   const touchResult = answered({
     seenAt: 0,

@@ -24,7 +24,7 @@ import {
   setAutomationSwitch,
   setIncident,
 } from '../../support/run.ts';
-import { ago, east, endpointOf, instant, now, west } from '../../support/sessions.ts';
+import { ago, clockCounter, east, endpointOf, instant, now, west } from '../../support/sessions.ts';
 
 const assess = (it: Stage, run: Run = aRun(), state = holding(it, run)) =>
   assessHealth(it.ports, it.settings)({ state });
@@ -115,7 +115,7 @@ test('a dry run plans each call with the value before and after, and changes not
     {
       call: `ssm:PutParameter ${endpointParameter} in ${west}`,
       before: expect.stringContaining('"counter":1'),
-      after: expect.stringMatching(/"counter":2,"region":"us-west-2".*promotedAt/),
+      after: expect.stringMatching(`"counter":${clockCounter},"region":"us-west-2".*promotedAt`),
     },
     {
       call: `route53:ChangeResourceRecordSets ${record} in Z0SESSIONS0EXAMPLE`,

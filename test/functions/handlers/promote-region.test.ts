@@ -25,12 +25,22 @@ import {
   setAutomationSwitch,
   setIncident,
 } from '../../support/run.ts';
-import { ago, east, endpointOf, instant, metricAlarm, now, outside, west } from '../../support/sessions.ts';
+import {
+  ago,
+  clockCounter,
+  east,
+  endpointOf,
+  instant,
+  metricAlarm,
+  now,
+  outside,
+  west,
+} from '../../support/sessions.ts';
 import { memory } from '../../support/standing.ts';
 import { third, threeStage, threeView } from '../../support/three-regions.ts';
 
 const promote = (it: Stage, state: RunState = holding(it)) => promoteRegion(it.ports, it.settings)({ state });
-const promoted = [`accept 2 ${west}`, 'promote sessions-usw2'];
+const promoted = [`accept ${clockCounter} ${west}`, 'promote sessions-usw2'];
 const remember =
   (parts: Parameters<typeof probeMemory>[0]): Change =>
   ({ ports }) =>
@@ -46,7 +56,7 @@ test('PromoteRegion accepts the epoch and records the call in one write, then ca
   const state = holding(it);
   const promotion = {
     outcome: 'requested',
-    epoch: { counter: 2, region: west },
+    epoch: { counter: clockCounter, region: west },
     from: east,
     calledAt: instant(now),
     evidenceReadAt: instant(now),
@@ -60,6 +70,7 @@ test('PromoteRegion accepts the epoch and records the call in one write, then ca
   });
   expect(incidentOf(it)?.intent).toEqual({
     ...promotedIntent,
+    epoch: promotion.epoch,
     calledAt: instant(now),
     lossBoundMs: 800,
     loss: { boundMs: 10_000, recoveryPoint: now - 60_000 },
@@ -73,8 +84,8 @@ test('PromoteRegion accepts the epoch and records the call in one write, then ca
 test('the new epoch is above every epoch that can be read', async () => {
   const it = stage();
   const state = holding(it);
-  setIncident(it.ports.journal.incidents, { epoch: { counter: 6, region: west } });
-  expect((await promote(it, state)).epoch).toEqual({ counter: 7, region: west });
+  setIncident(it.ports.journal.incidents, { epoch: { counter: clockCounter + 6, region: west } });
+  expect((await promote(it, state)).epoch).toEqual({ counter: clockCounter + 7, region: west });
 });
 
 test.each(['before', 'after'] as const)(
@@ -162,7 +173,7 @@ test('evidence that is 20 s old is accepted, but evidence that gets older before
   const slow = stage();
   slow.hooks.after('journal.accept', () => later(20_001)(slow));
   await expect(promote(slow)).rejects.toMatchObject({ name: 'PlanChanged' });
-  expect(slow.hooks.changes).toEqual([`accept 2 ${west}`]);
+  expect(slow.hooks.changes).toEqual([`accept ${clockCounter} ${west}`]);
 });
 
 const byHand = (override: Run['override'] = []) => aRun({ trigger: 'manual', requestedBy: 'ada', override });
@@ -172,7 +183,7 @@ test('a manual run in a manually promoted Region accepts an epoch but does not m
   it.reality.primary = west;
   it.ports.journal.reconciles.set('sessions', memory(1));
   expect(await promote(it, holding(it, byHand()))).toMatchObject({ outcome: 'already-primary', from: west });
-  expect(it.hooks.changes).toEqual([`accept 2 ${west}`]);
+  expect(it.hooks.changes).toEqual([`accept ${clockCounter} ${west}`]);
   expect(incidentOf(it)?.intent).toMatchObject({ kind: 'adopt', to: west });
 });
 
@@ -213,15 +224,17 @@ describe('after an operator approved', () => {
     const { it, state } = await asked();
     later(899_000)(it);
     remember({ lookedAt: it.reality.now })(it);
-    expect(await promote(it, state())).toMatchObject({ outcome: 'requested', epoch: { counter: 2, region: west } });
-    expect(it.hooks.changes).toEqual(promoted);
+    const counter = clockCounter + 899;
+    const changes = [`accept ${counter} ${west}`, 'promote sessions-usw2'];
+    expect(await promote(it, state())).toMatchObject({ outcome: 'requested', epoch: { counter, region: west } });
+    expect(it.hooks.changes).toEqual(changes);
     expect(incidentOf(it)?.approval).toMatchObject({ usedAt: instant(now + 899_000) });
 
     it.reality.primary = east;
     const run = aRun({ execution: executionOf('run-2') });
     claimedBy(run.execution.id)(it);
     await expect(promote(it, { ...state(), run })).rejects.toMatchObject({ name: 'PlanChanged' });
-    expect(it.hooks.changes).toEqual(promoted);
+    expect(it.hooks.changes).toEqual(changes);
   });
 
   test('an approval is valid while another run is only waiting, but not once that run is active', async () => {
@@ -328,7 +341,9 @@ describe('with three Regions', () => {
 
   test('an operator may promote a Region that is not preferred, even if the preferred one is unreachable', async () => {
     const it = threeStage(third);
-    expect(await promote(it, holding(it, byOperator))).toMatchObject({ epoch: { counter: 4, region: third } });
+    expect(await promote(it, holding(it, byOperator))).toMatchObject({
+      epoch: { counter: clockCounter, region: third },
+    });
     const alone = threeStage(third);
     alone.reality.dark.add(west);
     expect(await promote(alone, holding(alone, byOperator))).toMatchObject({ outcome: 'requested' });

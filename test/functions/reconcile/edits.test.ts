@@ -10,7 +10,7 @@ import { chooseRunEpoch } from '../../../functions/state/next-epoch.ts';
 import { foreign, judged } from '../../support/edits.ts';
 import { passOver } from '../../support/pass.ts';
 import { answered, failed, recordOf, touchAnswer } from '../../support/readings.ts';
-import { aloneView, east, endpointOf, groupView, instant, now, west } from '../../support/sessions.ts';
+import { aloneView, clockCounter, east, endpointOf, groupView, instant, now, west } from '../../support/sessions.ts';
 import { type Facts, held, intent, noted, seen, step, writing } from '../../support/standing.ts';
 
 const separated = recordOf(west, 2, { separated: true });
@@ -99,12 +99,15 @@ test.each([
 
 test('a refuted value does not block a failover and is outranked by it, and its clients count as misled', () => {
   const observation = judged({
-    mine: recordOf(west, 9, { primary: foreign, separated: true }),
+    mine: recordOf(west, clockCounter + 9, { primary: foreign, separated: true }),
     rest: noted(intent(1)),
   });
   const { evidence } = assessObservation(observation, undefined);
   expect([evidence.separated, evidence.unjournaled]).toEqual([undefined, undefined]);
-  expect([evidence.proposedEpoch?.counter, chooseRunEpoch(observation, []).counter]).toEqual([10, 10]);
+  expect([evidence.proposedEpoch?.counter, chooseRunEpoch(observation, []).counter]).toEqual([
+    clockCounter + 10,
+    clockCounter + 10,
+  ]);
   expect(getSignalsFromObservation(judged({ theirs: higher }), evidence).misdirectedRegions).toEqual([east]);
 });
 

@@ -125,16 +125,13 @@ const published = (
     isCut && region !== localRegion ? failed('dark') : answered(recordOf(primary, counter));
   const facts: EpochFacts = {
     localRegion,
-    readAt: now + world.minutes * 60_000,
+    // A clock before 2026 has no effect on an epoch.
+    readAt: (isDated ? now : 0) + world.minutes * 60_000,
     groups: new Map([[localRegion, answered(view)]]),
     published: new Map(all.map(([region, { parameter }]) => [region, read(region, parameter)])),
     recordEpoch: answered(undefined),
     incident: { datastore: 'sessions', epoch: own.parameter },
-    state: {
-      sawItselfSecondary: true,
-      demotedUnder: own.demotedUnder,
-      datingSeenAt: isDated ? Object.fromEntries(all.map(([region]) => [region, now])) : {},
-    },
+    state: { sawItselfSecondary: true, demotedUnder: own.demotedUnder },
   };
   const parameter = by === 'Reconcile' ? choosePassEpoch(facts) : chooseRunEpoch(facts, []);
   const key = getNextAnnouncement({ epoch: own.key }, { published: parameter, isCertain: true }) ?? own.key;

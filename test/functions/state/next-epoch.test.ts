@@ -1,8 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
-import { queryReleases } from '../../../functions/state/io/query-releases.ts';
 import { choosePassEpoch, chooseRunEpoch } from '../../../functions/state/next-epoch.ts';
 import { recordOf } from '../../support/readings.ts';
-import { ago, east, instant, now, outside, west } from '../../support/sessions.ts';
+import { clockCounter, east, instant, now, outside, west } from '../../support/sessions.ts';
 import { type Facts, intent, noted, observation, promoted } from '../../support/standing.ts';
 import { faults, searchEpochs } from './epoch-model.ts';
 
@@ -21,17 +20,15 @@ describe.each([
   });
 });
 
-/** From 2026-01-01 to noon of 2026-11-23. */
-const dated = 326.5 * 86_400;
-const state = { sawItselfSecondary: true, datingSeenAt: { [east]: now } };
+const state = { sawItselfSecondary: true };
 const seenWith = (facts: Facts) => observation({ ...facts, rest: { state, ...facts.rest } });
 const again = { ...promoted, mine: recordOf(west, 7) };
 const lost = { ...promoted, mine: 'none' } as const;
 
 test.each<[number, string, Facts]>([
-  [dated, 'a failover', {}],
-  [2, 'a failover alongside a Region that has not said that it dates its moves', { rest: { state: undefined } }],
-  [dated + 51, 'a failover whose clock is behind the last move', { mine: recordOf(east, dated + 50) }],
+  [clockCounter, 'a failover', {}],
+  [clockCounter, 'a failover in a Region that has no stored state', { rest: { state: undefined } }],
+  [clockCounter + 51, 'a failover whose clock is behind the last move', { mine: recordOf(east, clockCounter + 50) }],
   [2, 'a failover whose clock is before 2026', { rest: { readAt: 0 } }],
   [2, 'a failover whose clock is beyond 32 bits', { rest: { readAt: Date.parse('2095-01-01') } }],
   [999_999_999_999, 'a failover after a counter of twelve digits', { mine: recordOf(east, 999_999_999_998) }],
@@ -40,9 +37,13 @@ test.each<[number, string, Facts]>([
 });
 
 test.each<[number, string, Facts]>([
-  [dated, 'was promoted in the console', promoted],
-  [dated, 'was promoted in the console, after a call of its own had failed', { ...promoted, rest: noted(intent(2)) }],
-  [dated, 'was promoted before it had copied anything', lost],
+  [clockCounter, 'was promoted in the console', promoted],
+  [
+    clockCounter,
+    'was promoted in the console, after a call of its own had failed',
+    { ...promoted, rest: noted(intent(2)) },
+  ],
+  [clockCounter, 'was promoted before it had copied anything', lost],
   [8, 'is published already', again],
   [8, 'has lost its parameter', { ...lost, rest: noted(intent(7, { publishedAt: instant(now) })) }],
   [1, 'is published for the first time', { ...lost, rest: { state: { ...state, sawItselfSecondary: false } } }],
@@ -54,27 +55,12 @@ test.each<[number, string, Facts]>([
 });
 
 test('an override of RolesUnclear outranks a successor that cannot be read', () => {
-  expect(chooseRunEpoch(seenWith(again), ['RolesUnclear']).counter).toBe(dated);
+  expect(chooseRunEpoch(seenWith(again), ['RolesUnclear']).counter).toBe(clockCounter);
 });
 
 test('Reconcile outranks the epoch that its Region saw as a secondary, although nothing shows that epoch any more', () => {
   const secondaryAtEpoch = { counter: 40, region: east };
-  // No Region has reported that it derives its epochs from the clock, so the clock cannot help.
-  const facts = observation({ ...lost, rest: { state: { sawItselfSecondary: true, secondaryAtEpoch } } });
+  // The clock is before 2026, so it cannot help.
+  const facts = observation({ ...lost, rest: { readAt: 0, state: { sawItselfSecondary: true, secondaryAtEpoch } } });
   expect(choosePassEpoch(facts).counter).toBeGreaterThan(secondaryAtEpoch.counter);
-});
-
-const [yes, no, silent] = [async () => true, async () => false, () => Promise.reject(new Error('timeout'))];
-
-test.each([
-  ['an upgrade counts in the next pass', undefined, yes, {}, now],
-  ['a response is trusted for an hour', ago(3599), no, {}, ago(3599)],
-  ['a rollback counts after that hour', ago(3600), no, {}, undefined],
-  ['without a new response, the last one is kept', ago(3600), silent, {}, ago(3600)],
-  ['a missing response does not count as one', undefined, silent, {}, undefined],
-  ['a lost Region is not asked', ago(3600), no, promoted, ago(3600)],
-])('whether another Region dates its moves: %s', async (_, before, answer, facts, after) => {
-  const known = before === undefined ? undefined : { datingSeenAt: { [east]: before } };
-  const { datingSeenAt } = await queryReleases(answer, { ...observation(facts), known, now });
-  expect(datingSeenAt?.[east]).toBe(after);
 });

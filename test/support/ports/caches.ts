@@ -154,7 +154,6 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
     getGameDayPause: (region) => hooks.around(`functions.getGameDayPause ${region}`, () => undefined),
     getIneligibilityReason: (region) => hooks.around(`functions.getIneligibilityReason ${region}`, () => undefined),
     isAnnouncingPrimary: (region) => hooks.around(`functions.isAnnouncingPrimary ${region}`, () => true),
-    usesClockEpochs: (region) => hooks.around(`functions.usesClockEpochs ${region}`, () => true),
     getDeploymentId: (region) => hooks.around(`functions.getDeploymentId ${region}`, () => 'one/one'),
     triggerReconcile: (region) =>
       hooks.around(`functions.triggerReconcile ${region}`, () => void hooks.changes.push(`nudge ${region}`)),

@@ -17,7 +17,7 @@ import {
   setIncident,
   unclaimed,
 } from '../../../support/run.ts';
-import { ago, configWith, east, endpointOf, instant, now, west } from '../../../support/sessions.ts';
+import { ago, clockCounter, configWith, east, endpointOf, instant, now, west } from '../../../support/sessions.ts';
 import { third, threeStage } from '../../../support/three-regions.ts';
 import { advanceOneMinute, calm, interrupted, runReconcilePass } from './a-pass.ts';
 
@@ -64,7 +64,6 @@ test('without an outage, Reconcile changes nothing, does not send a page, and re
     sawItselfSecondary: true,
     secondaryAtEpoch: { counter: 1, region: east },
     undemoted: [east],
-    datingSeenAt: { [east]: now },
     knownHosts: [endpointOf(east)],
     attempts: 0,
   });
@@ -86,8 +85,8 @@ test('Reconcile publishes a manual promotion under a new epoch, even while a run
   claimedBy(arnOf('run-1'), { yielding: true })(it);
   expect(await runReconcilePass(it)).toBe('adopt');
   // The pass that it starts in this Region sends the page about the move.
-  expect(it.hooks.changes).toEqual([`accept 2 ${west}`, wrote, led(), `nudge ${west}`]);
-  expect(valueIn(it)).toBe(canonicalJson(recordOf(west, 2, { promotedAt: instant(now) })));
+  expect(it.hooks.changes).toEqual([`accept ${clockCounter} ${west}`, wrote, led(clockCounter), `nudge ${west}`]);
+  expect(valueIn(it)).toBe(canonicalJson(recordOf(west, clockCounter, { promotedAt: instant(now) })));
   expect(incidentOf(it)).not.toHaveProperty('claim');
 });
 
@@ -264,7 +263,7 @@ test.each<[word: string, what: string, moment: string, changes: readonly string[
   ['observe', 'publishes', 'journal.acquireLock', [], interrupted],
   ['nonsense', 'publishes', 'journal.acquireLock', [], interrupted],
   ['off', 'leads the record', 'parameters.write', [wrote], interrupted],
-  ['off', 'publishes what it adopted', 'journal.accept', [`accept 2 ${west}`], promotedByHand],
+  ['off', 'publishes what it adopted', 'journal.accept', [`accept ${clockCounter} ${west}`], promotedByHand],
   ['off', 'mends the record', 'journal.acquireLock', [], recordLedElsewhere],
   ['off', 'copies a record', 'journal.acquireLock', [], recordToCopy],
   ['off', 'writes plain copies', 'journal.acquireLock', [], copiesToWrite],
