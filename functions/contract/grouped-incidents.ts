@@ -10,7 +10,7 @@ export const GroupedIncident = z.object({
 });
 export type GroupedIncident = z.infer<typeof GroupedIncident>;
 
-/** The note in which 0.8.0 and older keep the incidents for the caches in one Region, oldest first. */
+/** The note in which 0.9.0 and older stored the incidents for the caches in one Region, oldest first. */
 export const GroupedIncidents = z.array(GroupedIncident);
 
 interface GroupScope {

@@ -30,13 +30,13 @@ export type Recovery = z.infer<typeof Recovery>;
 /** The last time at which each recovery is known to have happened. */
 export type Recoveries = Readonly<Partial<Record<Recovery, string | undefined>>>;
 
-/** An incident that waits for a recovery, in the note that 0.8.0 reads. */
+/** An incident that waits for a recovery, in a note that 0.8.0 or 0.9.0 stored. */
 export const TrackedIncident = z.object({
   /** The dedup key, without its cache and Region. */
   key: z.string(),
   /** The datastore in the dedup key, if the incident is tracked under the name of its backups. */
   datastore: z.string().optional(),
-  /** A `Recovery`. A later release may store others, which must be kept. */
+  /** A `Recovery`. */
   until: z.string(),
   pagedAt: Instant,
   /** The recovery was observed, but the incident has not been resolved yet. */

@@ -7,12 +7,12 @@ import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
 import { SharedIncident } from '../contract/shared-incidents.ts';
 import { Recovery, TrackedIncident } from '../contract/tracked-incidents.ts';
-import { parseDedupKey, toDedupKey } from './incidents.ts';
+import { toDedupKey } from './incidents.ts';
 import { route, toOpenEntry, toResolution } from './route.ts';
 
 /*
- * Up to 0.8.0, open incidents are kept in separate notes. The record takes over what those releases have written, and
- * keeps the notes up to date so that a downgraded Region still resolves its incidents. Everything here is pure.
+ * The journal may have notes with open incidents: 0.8.0 and older stored them only there, and 0.9.0 stores a copy of
+ * the record there. Everything here is pure.
  */
 
 export interface EarlierNote {
@@ -20,8 +20,6 @@ export interface EarlierNote {
   readonly key: string;
   /** Returns the entries for the note's incidents that the record lacks. */
   readonly toEntries: (text: string | undefined, entries: IncidentEntries) => EntryChanges;
-  /** Returns what the note should contain. */
-  readonly fromEntries: (entries: IncidentEntries) => readonly object[];
 }
 
 type RegionSettings = Pick<Settings, 'config' | 'region'>;
@@ -38,18 +36,6 @@ export const getTrackedNote = ({ region }: RegionSettings, cache: string): Earli
       entries,
     );
   },
-  fromEntries: (entries) =>
-    sortByKey(entries).flatMap(([key, { until = [] }]) => {
-      const { datastore, alert } = parseDedupKey(key);
-      return until
-        .filter((cause) => cause.cache === cache)
-        .map(({ recovery, pagedAt }) => ({
-          key: alert,
-          ...(datastore !== cache && { datastore }),
-          until: recovery,
-          pagedAt,
-        }));
-    }),
 });
 
 /** The incidents that list several caches in `remoteRegion`. */
@@ -67,27 +53,9 @@ export const getGroupedNote = ({ config, region }: RegionSettings, remoteRegion:
       ]),
       entries,
     ),
-  fromEntries: (entries) =>
-    listGroups(entries).flatMap(({ region: groupRegion, ...incident }) =>
-      groupRegion === remoteRegion ? incident : [],
-    ),
 });
 
-/** Lists the open incidents of several caches, oldest first. */
-export const listGroups = (entries: IncidentEntries): readonly NonNullable<IncidentEntry['group']>[] =>
-  sortByKey(entries).flatMap(([, { group }]) => group ?? []);
-
-/** Lists the notes that contain any of these entries. */
-export const listNotesOf = (settings: RegionSettings, entries: readonly IncidentEntry[]): readonly EarlierNote[] => {
-  const caches = new Set(entries.flatMap(({ until = [] }) => until.map(({ cache }) => cache)));
-  const regions = new Set(entries.flatMap(({ group }) => group?.region ?? []));
-  return [
-    ...[...caches].map((cache) => getTrackedNote(settings, cache)),
-    ...[...regions].map((region) => getGroupedNote(settings, region)),
-  ];
-};
-
-/** This note is only read, because every pass renews its leases. */
+/** This note is not imported, because its leases expire. */
 export const leasesNoteKey = 'shared incidents';
 
 export const parseLeasesNote = (text: string | undefined): readonly SharedIncident[] =>
@@ -104,7 +72,3 @@ const toTrackedEntry = (cache: string, causes: readonly TrackedIncident[]): Inci
 
 const keepNewer = (candidates: readonly (readonly [string, IncidentEntry])[], entries: IncidentEntries): EntryChanges =>
   new Map(candidates.filter(([key, { pagedAt }]) => pagedAt > (entries.get(key)?.pagedAt ?? '')));
-
-/** DynamoDB returns attributes in any order. */
-const sortByKey = (entries: IncidentEntries): readonly (readonly [string, IncidentEntry])[] =>
-  [...entries].toSorted(([a], [b]) => a.localeCompare(b));

@@ -1,5 +1,5 @@
 import type { IncidentEntry, PagerEvent } from '../contract/incident-record.ts';
-import { dayMs, getTimestampAgeMs, minuteMs } from '../shared/time.ts';
+import { getTimestampAgeMs, minuteMs } from '../shared/time.ts';
 
 /*
  * Decides what the pager topic must still be sent for one dedup key. Everything here is pure.
@@ -91,12 +91,10 @@ export const planRetry = (entry: IncidentEntry, now: Date): IncidentEntry | unde
   if (pending.length === 0 && !repeats)
     return wanted === 'resolved' || (closedBy === 'person' && !until) ? undefined : entry;
   const due = pending.length > 0 ? pending : [wanted === 'open' ? ('trigger' as const) : ('resolve' as const)];
-  // A release without the record has been running, and may have resolved the incident.
-  const isStale = now.getTime() - Date.parse(entry.sentAt) >= dayMs;
-  const isObsolete = isStale || Date.parse(trigger?.expiresAt ?? '') <= now.getTime();
+  const hasExpired = Date.parse(trigger?.expiresAt ?? '') <= now.getTime();
   return withPending(
-    { ...entry, sentAt: now.toISOString(), repeats: repeats && pending.length > 0 && !isStale },
-    due.filter((event) => event === 'resolve' || !isObsolete),
+    { ...entry, sentAt: now.toISOString(), repeats: repeats && pending.length > 0 },
+    due.filter((event) => event === 'resolve' || !hasExpired),
   );
 };
 

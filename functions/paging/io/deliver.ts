@@ -6,11 +6,10 @@ import { repeatMs } from '../../problems/active-alerts.ts';
 import { describeError } from '../../shared/errors.ts';
 import { getTimestampAgeMs } from '../../shared/time.ts';
 import { applyAttempt, applyPage } from '../attempts.ts';
-import { listNotesOf } from '../earlier-notes.ts';
 import { withResolver } from '../page-changes.ts';
 import { buildPendingMessage } from '../pages/pager-only.ts';
 import { type IncidentChange, planRetry, route } from '../route.ts';
-import { createTimeLimit, type IncidentRecord, type Plan, type TimeLimit, type Update, withChanges } from './record.ts';
+import { createTimeLimit, type IncidentRecord, type Plan, type TimeLimit, withChanges } from './record.ts';
 
 /*
  * Stores what the pager should show, publishes what is pending, and stores what the topic has accepted. A function can
@@ -61,7 +60,7 @@ export const deliver = async (context: DeliveryContext, { message, changes, send
     const accepted = [...failures.map((failure) => failure === undefined), !receipt.rejections.has(key)];
     record.amend(key, (current) => applyPage(current, { ...attempt, ...outcome, accepted }));
   }
-  await saveAttempts(context, { keys: [...changes.keys()], update, limit }).catch(logFailure(context));
+  await saveAttempts(context, { keys: [...changes.keys()], limit }).catch(logFailure(context));
   return receipt;
 };
 
@@ -85,7 +84,7 @@ export const retry = async (
         entry?.sentAt === now.toISOString() && entry.pending.length > 0 ? { key, entry } : [],
       );
       const results = await Promise.all(due.map((each) => resend(context, each)));
-      await saveAttempts(context, { keys: due.map(({ key }) => key), update, limit });
+      await saveAttempts(context, { keys: due.map(({ key }) => key), limit });
       // While the topic is failing, more rounds would only use up the function's time.
       if (update.isComplete || results.includes(false)) return !record.hasAmendments();
     }
@@ -142,14 +141,11 @@ const sendPending = async (
   return failures;
 };
 
-/** Writes the amendments for these keys, and the notes that the update has outdated. */
+/** Writes the amendments for these keys. */
 const saveAttempts = async (
-  { record, settings }: DeliveryContext,
-  { keys, update, limit }: { keys: readonly string[]; update: Update | undefined; limit: TimeLimit },
+  { record }: DeliveryContext,
+  { keys, limit }: { keys: readonly string[]; limit: TimeLimit },
 ): Promise<void> => {
   if (keys.length > 0)
     await limit((signal) => record.update((entries) => new Map(keys.map((key) => [key, entries.get(key)])), signal));
-  const touched = [...(update?.written ?? [])].flatMap(([key, entry]) => [update?.before.get(key) ?? [], entry ?? []]);
-  const notes = listNotesOf(settings, touched.flat());
-  if (notes.length > 0) await limit((signal) => record.syncNotes(notes, signal));
 };

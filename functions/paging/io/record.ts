@@ -1,7 +1,5 @@
 import type { EntryChanges, IncidentEntries, IncidentEntry } from '../../contract/incident-record.ts';
-import type { Clock, IncidentStore, Ports } from '../../ports.ts';
-import { describeError } from '../../shared/errors.ts';
-import { canonicalJson } from '../../state/published-parameter.ts';
+import type { Clock, IncidentStore } from '../../ports.ts';
 import type { EarlierNote } from '../earlier-notes.ts';
 
 /** Pure, because it is called again after a conflict. An entry that it returns unchanged is not written. */
@@ -24,11 +22,17 @@ export interface IncidentRecord {
   /** Keeps an amendment in memory. Every plan sees its result, and the first plan that returns its key writes it. */
   readonly amend: (key: string, amendment: Amendment) => void;
   readonly hasAmendments: () => boolean;
-  /** Adds the notes' incidents to the record, updates the notes, and returns all entries. */
-  readonly syncNotes: (notes: readonly EarlierNote[], signal: AbortSignal) => Promise<IncidentEntries>;
+  /**
+   * Moves the notes' incidents into the record, and returns all entries. Rejects unless the notes are then empty, because
+   * a note would bring back an incident that the caller goes on to resolve. Safe to repeat.
+   */
+  readonly importNotes: (notes: readonly EarlierNote[], signal: AbortSignal) => Promise<IncidentEntries>;
 }
 
 const maxAttempts = 5;
+
+/** After a rollback, 0.9.0 fills such a note again from the record. */
+const emptyNote = '[]';
 
 /**
  * An expression holds 4 KB, and an entry's condition takes up to 41 bytes.
@@ -36,7 +40,7 @@ const maxAttempts = 5;
  */
 const maxChanges = 50;
 
-export const createIncidentRecord = (store: IncidentStore, { log }: Pick<Ports, 'log'>): IncidentRecord => {
+export const createIncidentRecord = (store: IncidentStore): IncidentRecord => {
   const amendments = new Set<{ readonly key: string; readonly amendment: Amendment }>();
 
   const update: IncidentRecord['update'] = async (plan, signal) => {
@@ -58,30 +62,30 @@ export const createIncidentRecord = (store: IncidentStore, { log }: Pick<Ports, 
     throw new Error('other functions keep changing the record of incidents');
   };
 
-  const syncNotes: IncidentRecord['syncNotes'] = async (notes, signal) => {
-    const read = await Promise.all(
-      notes.map(async (note) => ({ note, text: await store.readNote(note.partition, note.key) })),
-    );
-    const { before, written, isComplete } = await update(
-      (entries) => new Map(read.flatMap(({ note, text }) => [...note.toEntries(text, entries)])),
-      signal,
-    );
-    const entries = withChanges(before, written);
-    const writes = read.map(async ({ note, text }) => {
-      const to = canonicalJson(note.fromEntries(entries));
-      if (isComplete && to !== (text ?? '[]')) await store.replaceNote(note.partition, note.key, { from: text, to });
-    });
-    await Promise.all(writes).catch((error: unknown) =>
-      log.warn('could not update the notes for a downgrade', { reason: describeError(error) }),
-    );
-    return entries;
+  const importNotes: IncidentRecord['importNotes'] = async (notes, signal) => {
+    for (let attempt = 0; attempt < maxAttempts; attempt++) {
+      const read = await Promise.all(
+        notes.map(async (note) => ({ note, text: (await store.readNote(note.partition, note.key)) ?? emptyNote })),
+      );
+      const filled = read.filter(({ text }) => text !== emptyNote);
+      const { before, isComplete } = await update(
+        (entries) => new Map(filled.flatMap(({ note, text }) => [...note.toEntries(text, entries)])),
+        signal,
+      );
+      if (filled.length === 0) return before;
+      if (isComplete)
+        await Promise.all(
+          filled.map(({ note, text }) => store.replaceNote(note.partition, note.key, { from: text, to: emptyNote })),
+        );
+    }
+    throw new Error('could not empty the notes of incidents');
   };
 
   return {
     update,
     amend: (key, amendment) => void amendments.add({ key, amendment }),
     hasAmendments: () => amendments.size > 0,
-    syncNotes,
+    importNotes,
   };
 };
 

@@ -1,8 +1,9 @@
+import type { IncidentEntries, IncidentEntry } from '../../contract/incident-record.ts';
 import type { Message } from '../../contract/message.ts';
 import { multiCacheKey, type Page } from '../../contract/page.ts';
 import { listServicesInRegion } from '../../contract/protected-caches.ts';
 import type { IncidentStore, Pager, Receipt, RecoveryObserver } from '../../ports.ts';
-import { getGroupedNote, getTrackedNote, leasesNoteKey, listGroups, parseLeasesNote } from '../earlier-notes.ts';
+import { getGroupedNote, getTrackedNote, leasesNoteKey, parseLeasesNote } from '../earlier-notes.ts';
 import { getPageIncidents } from '../incidents.ts';
 import { listPageChanges, withResolver } from '../page-changes.ts';
 import { applyRecoveries, listAwaitedRecoveries, resolveUnlistedIncidents } from '../recoveries.ts';
@@ -20,7 +21,7 @@ export interface PagerParts extends Omit<DeliveryContext, 'record'> {
 export const createPager = ({ store, render, ...parts }: PagerParts): Pager => {
   const { clock, settings, topics } = parts;
   const { config } = settings;
-  const context = store && { ...parts, record: createIncidentRecord(store, parts) };
+  const context = store && { ...parts, record: createIncidentRecord(store) };
   const withinLimit: TimeLimit = (call) => createTimeLimit(clock, backgroundLimitMs)(call);
 
   const send = async (page: Page, publish: Delivery['send']): Promise<Receipt> => {
@@ -57,7 +58,7 @@ export const createPager = ({ store, render, ...parts }: PagerParts): Pager => {
     listGroups: async (regions) => {
       if (!context) return [];
       const notes = regions.map((region) => getGroupedNote(settings, region));
-      const entries = await withinLimit((signal) => context.record.syncNotes(notes, signal));
+      const entries = await withinLimit((signal) => context.record.importNotes(notes, signal));
       const groups = listGroups(entries);
       // Without a pager, no other call deletes the resolved entries.
       if (!config.pager && entries.size > groups.length) await retry(context);
@@ -82,7 +83,7 @@ export const createPager = ({ store, render, ...parts }: PagerParts): Pager => {
 const resolveRecovered = async (context: DeliveryContext, observers: readonly RecoveryObserver[]): Promise<void> => {
   const { clock, record, settings } = context;
   const notes = observers.map(({ cache }) => getTrackedNote(settings, cache));
-  const entries = await createTimeLimit(clock, backgroundLimitMs)((signal) => record.syncNotes(notes, signal));
+  const entries = await createTimeLimit(clock, backgroundLimitMs)((signal) => record.importNotes(notes, signal));
   const observations = observers.map(async ({ cache, observe }) => {
     const awaited = listAwaitedRecoveries(entries, cache);
     try {
@@ -96,3 +97,7 @@ const resolveRecovered = async (context: DeliveryContext, observers: readonly Re
   if (applyRecoveries(entries, { byCache, now: clock.now() }).size > 0)
     await retry(context, (current, now) => applyRecoveries(current, { byCache, now }));
 };
+
+/** Lists the open incidents of several caches, oldest first. DynamoDB returns attributes in any order. */
+const listGroups = (entries: IncidentEntries): readonly NonNullable<IncidentEntry['group']>[] =>
+  [...entries].toSorted(([a], [b]) => a.localeCompare(b)).flatMap(([, { group }]) => group ?? []);

@@ -148,14 +148,17 @@ describe('a rejected message', () => {
     ]);
   });
 
-  test.each<[string, Page, number]>([
-    ['an approval request that has expired', { ...question, expiresAt: at(1) }, 0],
-    ['a page whose last attempt is a day old', alarm, dayMs - minuteMs],
-  ])('is dropped if it is %s', async (_, page, idleMs) => {
-    const { region, step, send, passes } = setUp();
-    await send(step, page, 'trigger');
-    await region.advance(idleMs);
+  test('is dropped if it is an approval request that has expired', async () => {
+    const { step, send, passes } = setUp();
+    await send(step, { ...question, expiresAt: at(1) }, 'trigger');
     expect(await passes(5)).toEqual([]);
+  });
+
+  test('is sent even if its last attempt is a day old', async () => {
+    const { region, step, send, passes } = setUp();
+    await send(step, alarm, 'trigger');
+    await region.advance(dayMs);
+    expect(await passes(5)).toEqual(['trigger ALARM']);
   });
 
   test('does not wait behind the others if more are pending than one write holds', async () => {
@@ -494,7 +497,7 @@ describe('an incident that waits for a recovery', () => {
   });
 });
 
-describe('the notes of 0.8.0', () => {
+describe('the notes of 0.8.0 and 0.9.0', () => {
   const tracked = 'sessions tracked incidents';
   const group = { since: at(0), outages: { sessions: at(0) } };
   const groupKey = `ALARM/${east}/${at(0)}` as const;
@@ -506,17 +509,54 @@ describe('the notes of 0.8.0', () => {
   });
   const groupEnded = aPage({ datastore: undefined, caches: ['sessions'], resolvesKeys: [groupKey] });
 
-  test('follow the incidents that wait for a recovery', async () => {
-    const { region, step, recover } = setUp();
-    await step.page({ ...loss, datastore: 'source', recoveryOf: 'sessions' });
+  const failedBackup = JSON.stringify([{ key: 'BACKUP/failed', until: 'backup', pagedAt: at(0) }]);
+
+  test('are not written', async () => {
+    const { region, step, monitor, recover } = setUp();
     await step.page(backup('backup'));
-    expect(JSON.parse(region.notes.get(tracked) ?? '')).toEqual([
-      { key: 'BACKUP/failed', until: 'backup', pagedAt: at(0) },
-      { key: 'EMPTIED/flush', datastore: 'source', until: 'keys', pagedAt: at(0) },
-    ]);
-    await region.advance(minuteMs);
-    await recover({ backup: at(1), keys: at(1) });
-    expect([region.notes.get(tracked), region.listOpen()]).toEqual(['[]', []]);
+    await monitor.page(grouped);
+    await Promise.all([recover({}), monitor.listGroups([east, west])]);
+    expect(region.notes.size).toBe(0);
+  });
+
+  test('do not bring back a resolved incident, also after a rollback has filled them again', async () => {
+    const { region, step, recover, passes } = setUp();
+    await step.page(backup('backup'));
+    region.notes.set(tracked, failedBackup);
+    await recover({});
+    expect([region.notes.get(tracked), region.listOpen()]).toEqual(['[]', ['BACKUP/failed']]);
+    region.notes.set(tracked, failedBackup);
+    await passes(5);
+    await recover({ backup: at(1) });
+    await passes(5);
+    await recover({});
+    expect([region.entries.size, region.listOpen()]).toEqual([0, []]);
+  });
+
+  test.each<[string, Fate]>([
+    ['stops', { crash: 'before' }],
+    ['cannot empty the note', { failure: 'rejected' }],
+  ])('resolve their incident once if the function %s after it has written the record', async (_, fate) => {
+    const { region, fail, recover, passes } = setUp();
+    region.notes.set(tracked, failedBackup);
+    region.fate = ({ to }) => (to === 'note' && region.entries.size > 0 ? fate : {});
+    void recover({ backup: at(1) }, region.start());
+    await region.advance(5 * minuteMs);
+    expect([region.entries.size, region.notes.get(tracked)]).toEqual([1, failedBackup]);
+    fail([]);
+    for (let round = 0; round < 2; round++) {
+      await passes(5);
+      await recover({ backup: at(1) });
+    }
+    expect([region.offered, region.entries.size]).toEqual([['resolve BACKUP/failed'], 0]);
+  });
+
+  test('are imported whole, even if they have more incidents than one write holds', async () => {
+    const { region, recover } = setUp();
+    const runs = Array.from({ length: 70 }, (_, run) => ({ key: `FAILED/${run}`, until: 'test', pagedAt: at(0) }));
+    region.notes.set(tracked, JSON.stringify(runs));
+    await recover({});
+    expect([region.entries.size, region.notes.get(tracked)]).toEqual([70, '[]']);
   });
 
   test('are taken over, with a resolution that was still to be sent and a recovery that is not known', async () => {
@@ -530,15 +570,15 @@ describe('the notes of 0.8.0', () => {
     await recover({ keys: at(-1) });
     await passes(5);
     expect(region.offered.toSorted()).toEqual(['resolve EMPTIED/flush', 'resolve FAILED/run-1']);
-    expect(JSON.parse(region.notes.get(tracked) ?? '')).toEqual([later]);
+    expect([...region.entries]).toMatchObject([[keyOf(later.key), { until: [{ recovery: 'later' }] }]]);
   });
 
-  test.each([true, false])('follow a grouped incident, with pager %s', async (pager) => {
+  test.each([true, false])('do not bring back a grouped incident, with pager %s', async (pager) => {
     const { region, monitor } = setUp({ pager });
     const readNotes = () => [east, west].map((each) => region.notes.get(`_caches incidents of ${each}`));
     await monitor.page(grouped);
+    region.notes.set(`_caches incidents of ${east}`, JSON.stringify([group]));
     expect(await monitor.listGroups([east, west])).toEqual([grouped.group]);
-    expect(readNotes().map((text) => text && JSON.parse(text))).toEqual([[group], undefined]);
     await region.advance(5 * minuteMs);
     await monitor.page(groupEnded);
     await region.advance(5 * minuteMs);

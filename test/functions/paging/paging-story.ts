@@ -14,7 +14,7 @@ export interface StoryOptions {
   readonly seed: number;
   /** The topics reject, repeat and delay messages and lose responses, and functions stop between any two calls. */
   readonly hasFaults: boolean;
-  /** `none` is a function without the record, which pages as 0.8.0 does. */
+  /** `none` is a function without the record, which sends each page only once. */
   readonly journal: 'works' | 'dead' | 'none';
 }
 
