@@ -12,7 +12,7 @@ export type CallResult<T> =
       readonly detail: string;
       /**
        * The AWS error name, such as `AccessDenied`, or the network error code, such as `ECONNRESET`. It is never stored
-       * or sent to another Region, because older versions parse strictly.
+       * or sent to another Region, because those schemas are strict.
        */
       readonly code?: string;
     };

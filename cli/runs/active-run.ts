@@ -3,9 +3,8 @@ import type { Incident } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { hasOpenApprovalRequest } from '../../functions/decision/approval-response.ts';
 import type { CallResult } from '../../functions/ports.ts';
-import { isShownAsObsolete } from '../../functions/reconcile/approval-request.ts';
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';
-import { getOwnerExecutionArn, isReconcileOwner } from '../../functions/state/lock.ts';
+import { getOwnerExecutionArn, isApprovalObsolete, isReconcileOwner } from '../../functions/state/lock.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
 import { readRegionIncident } from '../aws/region-journal.ts';
 import type { Session } from '../aws/session.ts';
@@ -37,7 +36,7 @@ export const findActiveRun = async (
 ): Promise<ActiveRun | undefined> => {
   const incident = valueOrUndefined(readResult);
   // A new run waits for `Reconcile`, and takes over the lock from an approval request whose outage is resolved.
-  if (!incident?.claim || isReconcileOwner(incident.claim.owner) || isShownAsObsolete(incident)) return undefined;
+  if (!incident?.claim || isReconcileOwner(incident.claim.owner) || isApprovalObsolete(incident)) return undefined;
   const { claim: lock, intent } = incident;
   const execution = getOwnerExecutionArn(lock.owner);
   const status = await callWithTimeout(session, region, () => executions(session.world(region)).status(execution));

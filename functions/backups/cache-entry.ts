@@ -9,8 +9,8 @@ import { getBackedUpCache } from './catalog.ts';
 export type BackedUpEntry = (LocalCache & { readonly kind: 'cache' }) | DatastoreCopy;
 
 /**
- * The backups of a Global Datastore. Clients follow the datastore, so a copy has no clients and no outages. Releases up
- * to 0.3.0 may have published a parameter for it, which is ignored.
+ * The backups of a Global Datastore. Clients follow the datastore, so a copy has no clients and no outages. A parameter
+ * that 0.3.0 or older has left for it is ignored.
  */
 interface DatastoreCopy extends LocalCache {
   readonly kind: 'copy';

@@ -20,10 +20,7 @@ export const getSiblingCluster = (cache: WithClusters, { region, id }: Cluster):
 export const getIdIfSpare = (cache: WithClusters, { region, id }: Cluster): string | undefined =>
   getSpareId(cache, region) === id ? id : undefined;
 
-/**
- * Returns the ID only if the Region alone does not identify the cluster. Earlier releases reject a request that
- * contains an ID.
- */
+/** Returns the ID only if the Region alone does not identify the cluster. */
 export const getIdIfAmbiguous = (cache: WithClusters, { region, id }: Cluster): string | undefined =>
   getSpareId(cache, region) === undefined ? undefined : id;
 

@@ -7,9 +7,8 @@ import { SharedIncident } from './shared-incidents.ts';
  * The requests that a Region sends to `Reconcile` in another Region, and the responses. Calls to the other functions
  * are defined in `touch.ts`, `fence.ts` and `witness.ts`.
  *
- * Either side may run any release that docs/upgrade.md lists under "Releases side by side". Both sides ignore unknown
- * members, so a member may be added if its absence correctly describes the older releases. Never rename a member or add
- * a value to `about`.
+ * During an upgrade, either side may run the previous release. Both sides ignore unknown members, so a member may be
+ * added if its absence correctly describes that release. Never rename a member or add a value to `about`.
  */
 
 /** Starts a pass immediately. A scheduled invocation sets none of the members. */
@@ -41,8 +40,8 @@ export type ReconcileRequest = z.infer<typeof ReconcileRequest>;
 /** The information that a Region reports about itself. */
 export const RegionInfo = z.object({
   /** Identifies what is deployed in the Region, as `<configuration>/<code>`. */
-  deployment: z.string().optional(),
-  /** The datastores with `announcePrimary`. Absent before 0.3.0. */
+  deployment: z.string(),
+  /** The datastores with `announcePrimary`. Absent if there are none. */
   announces: z.array(z.string()).optional(),
   /** Always true. A Region on 0.9.0 derives its epochs from the clock only if every other Region reports this. */
   datesMoves: z.boolean().optional(),
@@ -52,13 +51,13 @@ export const RegionInfo = z.object({
   isForwardingAlarm: z.boolean().optional(),
   /** The reason why the Region cannot take over the requested datastore. */
   inability: z.string().optional(),
-  /** The latest game day pause that this Region has recorded for the requested datastore. Absent up to 0.4.0. */
+  /** The latest game day pause that this Region has recorded for the requested datastore. */
   gameDayPause: GameDayPause.optional(),
-  /** The open incidents that another Region may rely on, if requested. Absent up to 0.7.0. */
+  /** The open incidents that another Region may rely on, if requested. */
   incidents: z.array(SharedIncident).readonly().optional(),
   /**
    * The time since every shard of this primary accepted a test write, if requested. It is an age, because the Regions'
-   * clocks may differ. Absent if the last write failed, and up to 0.8.0.
+   * clocks may differ. Absent if the last write failed.
    */
   lastWriteAgeMs: z.number().optional(),
 });

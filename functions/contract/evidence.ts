@@ -77,7 +77,7 @@ const SwitchoverEvidence = z.strictObject({
   obstacle: z.strictObject({ guard: Guard, reason: z.string() }).optional(),
   /**
    * The reason why DNS clients could not follow the switchover, and whether the request allows that. Absent in the
-   * final check before the call, and in earlier releases.
+   * final check before the call, and in some stored runs.
    */
   dns: z.strictObject({ obstacle: z.string().optional(), isAllowed: z.boolean() }).optional(),
 });
@@ -147,10 +147,7 @@ export const Evidence = z.strictObject({
   target: z.strictObject({
     /** The problems with this Region's member. Empty if the member is eligible for promotion. */
     faults: z.array(z.string()),
-    /**
-     * The code for each fault, in the same order. Absent if there are no faults, and in evidence stored by earlier
-     * releases.
-     */
+    /** The code for each fault, in the same order. Absent if there are no faults, and in some stored runs. */
     faultCodes: z.array(FaultCode).optional(),
     /**
      * The maximum data loss, in milliseconds: the delay of the last heartbeat that arrived, measured while data was

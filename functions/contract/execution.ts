@@ -98,7 +98,7 @@ export const Promotion = z.strictObject({
   calledAt: Instant,
   /** The time at which reading the evidence finished. A benchmark measures our own code's latency from this time. */
   evidenceReadAt: Instant,
-  /** The final check before the call, for the report. Absent if the step was retried, and in earlier releases. */
+  /** The final check before the call, for the report. Absent if the step was retried, and in some stored runs. */
   lastCheck: z.strictObject({ decision: Decision, evidence: Evidence }).optional(),
   fence: Fence.optional(),
 });
@@ -123,7 +123,7 @@ export const PromotionCheck = z.strictObject({
   awaitsRoles: z.literal(true).optional(),
   /** The time at which the API reported the new roles and that wait ended. */
   rolesShownAt: Instant.optional(),
-  /** Unused. It may be present in a run that started before an upgrade. */
+  /** Never written or used. A stored run may have it. */
   degraded: z.string().optional(),
   /**
    * Whether approval for a separation may be requested, because the promotion did not restore writes and the policy
@@ -167,7 +167,7 @@ export const BranchFailure = z.strictObject({
 export const Verification = z.strictObject({
   verifiedAt: Instant,
   differences: z.array(z.string()),
-  /** The code for each difference, in the same order. Absent if there are no differences, and in earlier releases. */
+  /** The code for each difference, in the same order. Absent if there are no differences, and in some stored runs. */
   differenceCodes: z.array(z.literal('RecordNotChanged')).optional(),
   fence: Fence.optional(),
 });

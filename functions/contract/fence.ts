@@ -99,7 +99,7 @@ export const Fence = z.strictObject({
   /** The time at which the fence expires unless it is renewed, as a Unix timestamp in milliseconds. */
   until: z.number(),
   shards: z.array(z.strictObject({ shard: z.string(), process: z.string(), position: z.number().int() })),
-  /** Absent if the old primary's Region runs an earlier version. The journal stores this separately from the fence. */
+  /** Absent if the nodes do not report the count. The journal stores this separately from the fence. */
   changes: FenceChanges.optional(),
   /** The time since which every node of the old primary has reported itself as a replica. */
   demotedAt: Instant.optional(),

@@ -68,7 +68,7 @@ export const Intent = z.object({
   kind: z.enum(['promote', 'switchover', 'adopt', 'first']),
   /**
    * For `adopt`: the time of the unplanned move in the intent that it replaced. If the parameter still has that
-   * `promotedAt`, this intent only republishes that move. Not recorded up to release 0.8.0.
+   * `promotedAt`, this intent only republishes that move. An intent stored by 0.8.0 or older lacks it.
    */
   movedAt: Instant.optional(),
   lossBoundMs: z.number().optional(),
@@ -79,10 +79,7 @@ export const Intent = z.object({
    * `SwitchOver` fails.
    */
   fence: Fence.optional().catch(undefined),
-  /**
-   * The fence's `changes`, stored separately because earlier versions would drop a fence with this field instead of
-   * renewing it.
-   */
+  /** The fence's `changes`, which version 1 of this item stores outside the fence. */
   fenceChanges: FenceChanges.optional().catch(undefined),
   /**
    * The time of the request to remove this Region's cluster from its Global Datastore. Recorded before the call, once
@@ -154,7 +151,7 @@ export const Outage = z.object({
       incident: IncidentRole.optional(),
     }),
   ),
-  /** The dedup keys of the outage's open incidents. Absent if its pages were sent by release 0.2.0. */
+  /** The dedup keys of the outage's open incidents. An outage stored by 0.2.0 or older lacks them. */
   incidents: z.array(z.string()).readonly().optional(),
   /**
    * The incidents that stay open after a cutover until this Region's ECS services have restarted, and the time of that
@@ -356,7 +353,7 @@ export const ReconcileMemory = z.object({
    * in DNS.
    */
   successor: Successor.optional().catch(undefined),
-  /** The other Regions that may act as a primary. See reconcile/two-primaries.ts. Absent up to release 0.8.0. */
+  /** The other Regions that may act as a primary. See reconcile/two-primaries.ts. A stored item may lack it. */
   undemoted: z.array(Region).optional().catch(undefined),
   /** Never written or used. An item stored by 0.4.0 to 0.9.0 may have it. */
   datingSeenAt: z.record(z.string(), z.number()).optional().catch(undefined),
@@ -422,7 +419,7 @@ export type RoleState = Pick<ReconcileMemory, 'sawItselfSecondary' | 'secondaryA
 
 type StoredFence = Pick<Intent, 'fence' | 'fenceChanges'>;
 
-/** Converts a fence to its journal format, which earlier versions can read. */
+/** Converts a fence to its journal format. */
 export const toStoredFence = ({ changes, ...fence }: Fence): StoredFence => ({
   fence,
   ...(changes && { fenceChanges: changes }),

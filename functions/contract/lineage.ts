@@ -56,7 +56,7 @@ const KeyLoss = z.object({
   since: Instant,
   at: Instant,
   isFlush: z.boolean(),
-  /** A flush removed nearly all keys. Absent up to 0.7.0, which opened no incident for any flush. */
+  /** A flush removed nearly all keys. A record stored by 0.7.0 or older lacks it, and has no incident. */
   isFullFlush: z.boolean().optional(),
   /** Set until `WatchCaches` has sent the page. */
   pendingPage: PendingLossPage.optional(),

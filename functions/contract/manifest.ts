@@ -63,13 +63,13 @@ export const ClusterSettings = InheritedSettings.extend({
   notificationTopic: z.string().optional(),
   /** `ipv6` or `dual_stack`. Absent for IPv4. */
   networkType: z.string().optional(),
-  /** Older releases do not support `logs`, and use this field to report that log delivery was not restored. */
+  /** Whether the cluster delivered logs. A stored manifest may have this without `logs`. */
   deliversLogs: z.boolean().optional(),
   /** The `logs` that the cache last had in its other Region. They are reapplied when it moves back there. */
   logsElsewhere: InheritedSettings.shape.logs,
   areTagsUnknown: z.boolean().optional(),
   tls: z.boolean().optional(),
-  /** The cluster has no encryption at rest. Releases up to 0.7.0 record neither this nor `lacksMultiAz`. */
+  /** The cluster has no encryption at rest. A manifest from 0.7.0 or older lacks this and `lacksMultiAz`. */
   isUnencrypted: z.boolean().optional(),
   lacksMultiAz: z.boolean().optional(),
 });
@@ -81,13 +81,13 @@ export type ClusterSettings = z.infer<typeof ClusterSettings>;
  * version.
  */
 export const Manifest = z.object({
-  /** 2 for a serverless cache. Releases up to 0.4.0 would create nodes for it, so they must fail to parse it. */
+  /** 2 for a serverless cache, and otherwise 1. */
   version: z.literal([1, 2]),
   cache: CacheName,
   /** The name of the backup, which is also the prefix of its file names. */
   backup: z.string().min(1),
   region: Region,
-  /** The cluster that was backed up. Releases up to 0.7.0 do not record it. */
+  /** The cluster that was backed up. A manifest from 0.7.0 or older lacks it. */
   clusterId: z.string().optional(),
   /** The point in time that the backup captures. Later writes are not included. */
   dataFrom: Instant,

@@ -41,7 +41,7 @@ const Restart = z.object({
    * deployment had to start all of its tasks again.
    */
   wasDrained: z.literal(true).optional(),
-  /** The service was scaled to zero, so `follows` does not mean that it could write. Not recorded up to release 0.8.0. */
+  /** The service was scaled to zero, so `follows` does not mean that it could write. A stored record may lack it. */
   wasIdle: z.literal(true).optional(),
   /** The deployment that ECS created for the call. */
   deployment: z.string().optional(),
@@ -71,7 +71,7 @@ const ServiceRecord = z.object({
   deployments: z.record(z.string(), Instant).optional(),
   /** The service is scaled to zero. */
   isIdle: z.literal(true).optional(),
-  /** The service should have tasks, but none is running. Release 0.6.0 does not record this. */
+  /** The service should have tasks, but none is running. A record stored by 0.6.0 or older lacks it. */
   isStarting: z.literal(true).optional(),
   /** A human-readable description of where the task definition contains a cache host other than the published one. */
   otherHost: z.string().optional(),

@@ -97,7 +97,7 @@ export const CreateClusterRequest = z.strictObject({
 export type CreateClusterRequest = z.infer<typeof CreateClusterRequest>;
 
 /**
- * The code and values of each sentence in `notes`, in the same order. Earlier releases do not write them. They only
+ * The code and values of each sentence in `notes`, in the same order. A stored run may lack them. They only
  * affect how notes are displayed, so they never fail a run.
  */
 const CodedNotes = z
@@ -108,10 +108,7 @@ const CodedNotes = z
 /** Output of `OpenRestore`. */
 export const StartedRestore = RestoreRequest.extend({
   region: Region,
-  /**
-   * The steps of earlier releases ignore unknown members of `execution`, but reject them next to it. The coded notes are
-   * stored here so that a run survives a downgrade.
-   */
+  /** The steps of 0.9.0 expect the coded notes here, and a run must survive an upgrade or a rollback. */
   execution: Execution.extend({ codedNotes: CodedNotes }),
   openedAt: Instant,
   replicationGroupId: z.string(),

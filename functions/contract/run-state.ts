@@ -57,10 +57,7 @@ export const getLastPromotionCheck = ({
  */
 export const Redrive = z.number().int().min(0).optional();
 
-/**
- * Reads `redrive` from the Step Functions context in `execution`. An execution that started before an upgrade passes
- * `redrive` directly.
- */
+/** Reads `redrive` from the Step Functions context in `execution`. */
 export const withRedrive = (input: unknown): unknown => {
   const { data } = z.looseObject({ execution: ExecutionContext }).safeParse(input);
   return data ? { ...data, redrive: data.execution.RedriveCount } : input;

@@ -28,7 +28,7 @@ export const TouchRequest = z.strictObject({
    * The local cache. Every shard is read. `beat` also writes the heartbeat, `canary` writes an expiring key, and
    * `count` reports how many keys expire. `announce` reports the key that identifies the primary and, if given an
    * epoch, first raises the key to that epoch. `passive` only counts the keys, and does not execute the canary, so that
-   * an idle cluster stays idle in CloudWatch. Earlier releases reject it.
+   * an idle cluster stays idle in CloudWatch.
    */
   local: z
     .strictObject({
@@ -52,10 +52,7 @@ export const TouchRequest = z.strictObject({
 });
 export type TouchRequest = z.infer<typeof TouchRequest>;
 
-/**
- * Builds the request for the spares that a Region knows about. It uses no new members, because earlier releases reject
- * them in both requests and responses. Earlier releases accept this request, but never send it.
- */
+/** Builds the request for the spares that a Region knows about. A Region on 0.9.0 sends and expects this form. */
 export const buildSparesRequest = (cache: string): TouchRequest => ({ datastore: `spares of ${cache}` });
 
 /**
@@ -74,15 +71,14 @@ export type TimeoutCause = z.infer<typeof TimeoutCause>;
 
 /**
  * Where a check timed out. `connect`: no TCP connection was established. `response`: the cache accepted the connection
- * but did not respond. `unknown`: the check ran on a release that does not report this.
+ * but did not respond. `unknown` is never reported, but a stored item or run may have it.
  */
 export const CacheTimeout = z.enum(['connect', 'response', 'unknown']);
 export type CacheTimeout = z.infer<typeof CacheTimeout>;
 
 /**
- * Present if a shard was unreachable, and is `none` for any other cause. Earlier releases reject this member, so it is
- * only returned if the request has `resolve`. Every release accepts an empty list of names, and the earlier ones never
- * send a list to another Region together with a target.
+ * Present if a shard was unreachable, and is `none` for any other cause. As in 0.9.0, it is only returned if the request
+ * has `resolve`, which may be empty.
  */
 const ReportedTimeout = z.enum(['connect', 'response', 'none']).optional();
 
@@ -108,10 +104,7 @@ export const ShardReading = z.strictObject({
    * heartbeat.
    */
   keys: z.number().int().optional(),
-  /**
-   * Whether ElastiCache's timestamp key is absent from a shard with one or two keys. Not set if the key cannot be read.
-   * Earlier releases report only `true`, and only for two keys.
-   */
+  /** Whether ElastiCache's timestamp key is absent from a shard with one or two keys. Not set if it cannot be read. */
   lacksTimestamp: z.boolean().optional(),
   /** The number of keys that expire, and their average time to live. */
   expiring: z.number().int().optional(),
@@ -169,10 +162,7 @@ export const TouchResponse = z.strictObject({
       detail: z.string().optional(),
       cutShort: TimeoutCause.optional(),
       timeout: ReportedTimeout,
-      /**
-       * The shards that were observed not to accept writes while the cache as a whole responds. Earlier releases omit
-       * this.
-       */
+      /** The shards that were observed not to accept writes while the cache as a whole responds. */
       unwritable: z.array(z.string()).optional(),
       /** Set by the caller if it has no path to the primary and delegated the write to the primary Region. */
       delegatedTo: Region.optional(),

@@ -14,7 +14,6 @@ type GuardCheck = (evidence: Evidence, policy: Policy, now: number) => string | 
 const checkAutomationOff: GuardCheck = (evidence) => {
   const { automation, switchNote } = evidence;
   const suffix = switchNote === undefined ? '' : ` (${switchNote})`;
-  // Do not change the first five words: a game day from release 0.1.0 in another Region matches on them.
   if (automation === 'unreadable') return `the switch cannot be read, which counts as off${suffix}`;
   return automation === 'off' || automation === 'observe' ? `automation is set to ${automation}${suffix}` : undefined;
 };
@@ -138,10 +137,7 @@ export const maxLagMs = 5000;
 const checkLagTooHigh: GuardCheck = ({ move }) =>
   move?.lag === 'late' ? `a write was not replicated to this Region within ${formatUpperBound(maxLagMs)}` : undefined;
 
-/**
- * A Region is not an eligible switchover target if DNS clients could not reach its cluster. This does not have a
- * separate guard, because gdf 0.2.0 cannot read an outcome that contains an unknown guard.
- */
+/** A Region is not an eligible switchover target if DNS clients could not reach its cluster. */
 export const findDnsViolations = ({ move }: Evidence): GuardViolation[] =>
   move?.dns?.obstacle === undefined ? [] : [{ guard: 'TargetUnfit', reason: move.dns.obstacle }];
 

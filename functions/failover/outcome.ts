@@ -162,7 +162,7 @@ const showsFailure = ({ badSince, hasUnwritableShard, confirmations }: Evidence)
   confirmations.some(({ code }) => code === 'WritesRefused');
 
 /**
- * Returns the loss as of the final check before the call. A run that started before an upgrade only has its assessment.
+ * Returns the loss as of the final check before the call. A stored run may have only its assessment.
  */
 export const getLossAtPromotion = ({ check, assessment }: RunState): ExpectedLoss =>
   check?.loss ?? (assessment ? getExpectedLoss(assessment.evidence) : {});

@@ -76,7 +76,7 @@ export interface SimulatedOutageFacts extends Pick<GameDayFacts, 'home' | 'incid
   readonly automation: EffectiveAutomation['automation'];
   readonly hasPassedGameDay: boolean;
   /** The deployment that `Reconcile` reports in each of the two Regions. */
-  readonly deployments: readonly CallResult<string | undefined>[];
+  readonly deployments: readonly CallResult<string>[];
   /** The time of the last failover, unless an operator has acknowledged it. */
   readonly promotedAt: number | undefined;
 }

@@ -56,7 +56,6 @@ export const openIncident =
       execution: { ...execution, id: owner },
       openedAt: ports.clock.now().toISOString(),
       ...lockResult,
-      // An execution that started before an upgrade also waits this long between promotion checks.
       waits: { poll: trigger === 'planned' ? 1 : policy.poll, approval: policy.approval },
     };
   };

@@ -21,8 +21,7 @@ export const touchCache =
   async (request: TouchRequest, { requestId }: Invocation): Promise<TouchResponse> => {
     const { local, remote, control, resolve } = request;
     const now = context.clock.now;
-    // This kind of cache has the heartbeat only for its backups. No caller, whatever its release, may mistake it for
-    // data.
+    // This kind of cache has the heartbeat only for its backups. No caller may mistake it for data.
     const { requiresRestoreTest: omitsHeartbeat } = getKindTraits({ ...config.backups?.[request.datastore] });
     const [localResult, remoteResult, controlResult, names] = await Promise.all([
       local &&

@@ -176,7 +176,7 @@ export const listFailoverBlockers = (
   return [...otherBlockers, ...latestBlockers].toSorted((a, b) => Number(isBlocking(b)) - Number(isBlocking(a)));
 };
 
-/** A Region on release 0.2.0 does not store the detail. */
+/** An alert stored by 0.2.0 has no detail. */
 export const getAlertDetail = (alert: ActiveAlert): string => alert.detail ?? getProblemDefinition(alert).summary;
 
 /**

@@ -63,8 +63,8 @@ export const listPlainParameters = (source: PlainParameterSource): PlainParamete
   filterParameters(source, (member) => !isAddress(member));
 
 /**
- * Lists `url` and `address`. Version 0.5.0 did not publish these, and a user may already have a SecureString with
- * either name, so they are written first, on a best-effort basis.
+ * Lists `url` and `address`. A user may already have a SecureString with either name, so they are written first, on a
+ * best-effort basis.
  */
 export const listAddressParameters = (source: PlainParameterSource): PlainParameter[] =>
   filterParameters(source, isAddress);

@@ -27,7 +27,7 @@ export const findObsoleteRequestOwner = (
  */
 export const getPendingApproval = (incident: Incident, now: number): ApprovalRequest | undefined => {
   const { approval, claim: lock } = incident;
-  return isOpenRequest(approval, now) && lock?.owner === approval.owner && !isShownAsObsolete(incident)
+  return isOpenRequest(approval, now) && lock?.owner === approval.owner && !isApprovalObsolete(incident)
     ? approval
     : undefined;
 };
@@ -37,16 +37,6 @@ export const findFailoverDeclineTime = (request: ApprovalRequest | undefined, { 
   request?.asked.action === 'promote' && request.declinedAt !== undefined && request.declinedAt >= since
     ? request.declinedAt
     : undefined;
-
-/**
- * Used by pages and by `gdf`, which also reads Regions on release 0.2.0. In those Regions, only the end-of-outage page
- * shows that a request is obsolete.
- */
-export const isShownAsObsolete = (incident: Incident): boolean => {
-  const request = getPromotionRequest(incident);
-  const isPaged = request && incident.outage?.told.some(({ topic, at }) => topic === 'over' && at > request.askedAt);
-  return isApprovalObsolete(incident) || isPaged === true;
-};
 
 const getPromotionRequest = ({ claim: lock, approval }: Incident): ApprovalRequest | undefined =>
   lock?.yielding && approval?.owner === lock.owner && approval.asked.action === 'promote' ? approval : undefined;

@@ -31,7 +31,7 @@ interface AddressContext {
 
 /**
  * Whether `url` or `address` was set to something other than the new address. Either may be missing or belong to the
- * user, and the break-glass commands from release 0.5.0 leave both at an earlier host.
+ * user, and a failed write leaves it at the previous host.
  */
 export const isAddressEdited = (
   actual: { readonly value: string; readonly at: string; readonly isEncrypted?: boolean | undefined } | undefined,

@@ -11,7 +11,7 @@ import { valueOrUndefined } from './call-result.ts';
  * locked out too.
  */
 
-type CheckResult = Pick<TestWrite, 'reach' | 'timeout' | 'delegatedTo'>;
+type CheckResult = Pick<TestWrite, 'timeout'>;
 
 /** Returns where a check timed out, unless the cluster's status already explains the failure. */
 export const findTimeout = (
@@ -19,9 +19,7 @@ export const findTimeout = (
   member?: CallResult<Pick<MemberView, 'status'>>,
 ): CacheTimeout | undefined => {
   const status = valueOrUndefined(member)?.status ?? 'available';
-  if (!check || check.timeout === 'none' || !runningStatuses.includes(status)) return undefined;
-  // The other Region may run a release that does not report timeouts.
-  return check.timeout ?? (check.delegatedTo && check.reach === 'unreachable' ? 'unknown' : undefined);
+  return check?.timeout !== 'none' && runningStatuses.includes(status) ? check?.timeout : undefined;
 };
 
 const runningStatuses: readonly string[] = ['available', 'modifying', 'snapshotting'];

@@ -34,7 +34,7 @@ const parseGdfCall = (line: string): GdfCall => {
 export const findRejectedMember = (message: string): string | undefined =>
   /^the input: Unrecognized keys?: "(\w+)"/.exec(message)?.[1];
 
-/** Finds the code of a note from a release that reported only sentences. Undefined if the note is unknown. Pure. */
+/** Finds the code of a note in a stored run that has only sentences. Undefined if the note is unknown. Pure. */
 export const recogniseStoredNote = (text: string): { readonly code: string } | undefined =>
   storedNotePatterns.flatMap(([code, pattern]) => (pattern.test(text) ? { code } : []))[0];
 

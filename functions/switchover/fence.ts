@@ -123,7 +123,7 @@ const findBreach = (
   return growthBytes % pingBytes === 0 && growthBytes >= 0 && growthBytes <= maxPings * pingBytes
     ? undefined
     : {
-        broken: `it is unknown whether the old primary accepted writes on shard ${fencedShard.shard}: FenceCache in ${fence.region} did not report a write count (deploy this version there)`,
+        broken: `it is unknown whether the old primary accepted writes on shard ${fencedShard.shard}: its node did not report a write count`,
         brokenBy: 'Count',
       };
 };

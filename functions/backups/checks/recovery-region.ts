@@ -133,7 +133,7 @@ const checkSpareReported = ({ cache, region, reported }: RegionContext): readonl
   const [id, otherRegion] = [getSpareId(cache, region), getRecoveryRegion(cache, region)];
   if (id === undefined || !reported || reported.some((entry) => isSameCluster(entry, { region, id }))) return [];
   const detail = `${otherRegion} has not confirmed that it recognises the spare ${id}, so restores will not use it`;
-  const remedy = `Deploy this release and the same configuration to ${otherRegion}. Then wait a minute.`;
+  const remedy = `Deploy the same configuration to ${otherRegion}. Then wait a minute.`;
   return [{ reason: 'RestoreWouldFail', subject: 'refuge', detail, todo: remedy }];
 };
 

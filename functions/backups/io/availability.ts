@@ -88,7 +88,7 @@ interface ReadCheck extends Pick<LocalCache, 'name' | 'cache'> {
   readonly from: Region | undefined;
 }
 
-/** Reads from every shard. This takes a second request, because earlier releases reject new members in a response. */
+/** Reads from every shard, which a test write does not do. */
 const checkReads = async (
   { functions, secrets }: Pick<Ports, 'functions' | 'secrets'>,
   { name, cache: { access }, parameter, from }: ReadCheck,

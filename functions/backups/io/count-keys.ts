@@ -43,9 +43,6 @@ export const countKeys = async (
     };
     return functions.touchCache(name, request, region === localRegion ? undefined : region);
   });
-  // During an upgrade, `TouchCache` may still be on a release that rejects `passive`.
-  if (passive && touchResult.outcome !== 'answered' && touchResult.code === 'FunctionError')
-    return countKeys({ functions, secrets, topology }, { localRegion, name, cache, canary }, { region, id });
   if (touchResult.outcome !== 'answered')
     return touchResult.outcome === 'dark' ? unresponsiveResult : toUnknownCount(touchResult.detail);
   const { shards = [], refusal, detail } = { ...touchResult.value.local };

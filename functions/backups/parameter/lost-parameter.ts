@@ -76,8 +76,8 @@ export interface CutoverSignals {
   readonly member: CallResult<MemberView> | undefined;
   readonly recorded: CallResult<PublishedEndpoint | undefined>;
   /**
-   * That cluster's address. The journal has it once this Region's parameter has pointed to the cluster, even in older
-   * releases.
+   * That cluster's address. The journal has it once this Region's parameter has pointed to the cluster, even if
+   * `recorded` was never stored.
    */
   readonly address: CallResult<string | undefined>;
   readonly recordEpoch: Epoch | undefined;

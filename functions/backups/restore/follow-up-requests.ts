@@ -49,10 +49,7 @@ export const isBlockedOnlyByFindings = ({
 }: Pick<RestoreReport, 'obstacles' | 'findings'>): boolean =>
   obstacles.length > 0 && obstacles.length === findings.filter(isBlocking).length;
 
-/**
- * Whether a restore would move the clients if nothing changes in the meantime. Reports up to release 0.3.0 do not have
- * `inUse`.
- */
+/** Whether a restore would move the clients if nothing changes in the meantime. */
 export const wouldCutOver = (result: RestoreReport & Pick<RestoreResult, 'sourceDatastore'>): boolean => {
   const { inUse, servedBy, sourceDatastore, asked } = result;
   return inUse

@@ -65,15 +65,13 @@ export const listReportNotes = ({
     return withSeverity(severity, statement ? withStatement(statement, sentence, value) : sentence, summary);
   });
 
-/** Returns where the run's test write timed out. Earlier releases would reject this fact in `inUse`. */
+/** Returns where the run's test write timed out. */
 export const findReportedTimeout = ({ codedNotes = [] }: Pick<RestoreReport, 'codedNotes'>): CacheTimeout | undefined =>
   CacheTimeout.safeParse(codedNotes.find(({ code }) => code === 'TimedOut')?.timeout).data;
 
-/** Returns how to snapshot the group that blocks a rollback. Earlier releases would reject this fact in the report. */
-export const findSnapshotSource = ({
-  codedNotes = [],
-}: Pick<RestoreReport, 'codedNotes'>): { readonly node?: string | undefined } | undefined =>
-  wordings.SnapshotSource.values.safeParse(codedNotes.find(({ code }) => code === 'SnapshotSource')).data;
+/** Returns the node to snapshot in the group that blocks a rollback. Undefined in cluster mode. */
+export const findSnapshotNode = ({ codedNotes = [] }: Pick<RestoreReport, 'codedNotes'>): string | undefined =>
+  wordings.SnapshotSource.values.safeParse(codedNotes.find(({ code }) => code === 'SnapshotSource')).data?.node;
 
 /** Whether the note at this index has one of these codes. */
 export const hasNoteCode = (
@@ -84,7 +82,7 @@ export const hasNoteCode = (
   return codes.some((code) => code === note?.code);
 };
 
-/** Lists the risks that would have stopped a run without `accept`. Earlier releases report them only as sentences. */
+/** Lists the risks that would have stopped a run without `accept`. */
 export const listAcceptedRisks = ({ codedNotes = [] }: Pick<RestoreReport, 'codedNotes'>): readonly string[] =>
   codedNotes.filter(({ code }) => code === 'RiskAccepted').map(({ risk }) => String(risk));
 

@@ -9,7 +9,7 @@ import type { Page } from '../../paging/pages/page.ts';
 import { getDnsAction } from '../../publication/dns-advice.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { buildDeletionWaitStep, introduceDeletion, listDeletionSteps } from '../deletion.ts';
-import { findSnapshotSource } from './notes.ts';
+import { findSnapshotNode } from './notes.ts';
 
 type Guidance = Pick<Page, 'action' | 'facts' | 'requests' | 'commands'>;
 
@@ -67,15 +67,9 @@ const listInPlaceRollbackSteps = (
   request: Omit<PageRequest, 'label'>,
 ): readonly PageCommand[] => {
   const { region, replicationGroupId: id, kind, closedAt } = report;
-  const source = findSnapshotSource(report);
-  const cluster = { region, id, kind, snapshotNode: source?.node };
-  // An earlier release reports neither the cluster mode nor the node.
-  const hint =
-    kind || source
-      ? ''
-      : '. With cluster mode disabled, give its primary node as --cache-cluster-id instead of the group in this step';
+  const cluster = { region, id, kind, snapshotNode: findSnapshotNode(report) };
   const deletion = introduceDeletion(
-    `To roll back in ${region}, delete ${id}${hint}`,
+    `To roll back in ${region}, delete ${id}`,
     listDeletionSteps(cluster, new Date(closedAt)),
   );
   const wait = buildDeletionWaitStep(cluster);

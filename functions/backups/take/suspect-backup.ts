@@ -81,8 +81,8 @@ interface PublishedState {
 }
 
 /**
- * Marks a snapshot as suspect if it was taken after clients moved to the other cluster in its Region. Older releases
- * cannot tell a manifest's cluster, so they could not detect this later.
+ * Marks a snapshot as suspect if it was taken after clients moved to the other cluster in its Region. Readers of the
+ * manifest rely on this mark, because a stored manifest may lack `clusterId`.
  */
 export const checkAbandonedSource = (
   source: Cluster,

@@ -165,7 +165,7 @@ export const isAwaitingCutover = (
   record.restored !== undefined && record.restored.usedAt === undefined;
 
 /**
- * The Region's other cluster kept creating backups until the cutover. Every release evaluates those backups against
+ * The Region's other cluster kept creating backups until the cutover. Those backups are evaluated against
  * `openedAt`.
  */
 const markInUse = (restoredCluster: RestoredCluster, { now, movedAt = '' }: ObservedCutover): ClusterRecord => ({

@@ -61,7 +61,7 @@ export const trackCacheSeverity = (outage: Outage, { severity, delayMs, now }: S
 export const findUnreportedSeverity = ({ worst, since, told: pagesSent }: Outage): number | undefined =>
   worst && worst.since > since && pagesSent.every(({ at }) => at < worst.since) ? worst.gravity : undefined;
 
-/** Whether the recovery Region's record is of an unreachable Region. Up to 0.8.0, it recorded nothing else. */
+/** Whether the recovery Region's record is of an unreachable Region. So is a stored record without `worst`. */
 export const isRegionOutage = ({ worst }: Outage): boolean => !worst || worst.gravity === severities.regionUnreachable;
 
 const escalations: Readonly<Record<number, string>> = {

@@ -4,8 +4,7 @@ import { canonicalJson } from '../../state/published-parameter.ts';
 
 /**
  * Starts the run that handles an outage. The run's name contains the outage's start time, so several starts for the
- * same outage produce a single run. `requestedBy` is always `reconcile`, which every version treats as an automatic
- * trigger. An older version would mistake any new value for an operator's name.
+ * same outage produce a single run. `requestedBy` is always `reconcile`, which marks an automatic trigger.
  */
 export const startRun = async (
   { executions }: Pick<Ports, 'executions'>,

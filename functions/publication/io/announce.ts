@@ -33,8 +33,7 @@ interface AnnounceResult {
  * Points the key in this Region's cache to the published primary. Never rejects.
  *
  * The key is not created while another Region reports that it does not have `announcePrimary`. That Region would not
- * update the key in a failover. Before 0.3.0, it would also mistake an emptied cache that contains the key for a cache
- * with data.
+ * update the key in a failover.
  */
 export const announce = async (
   ports: AnnouncePorts,

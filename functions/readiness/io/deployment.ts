@@ -56,8 +56,8 @@ export const checkStandbys: ReadinessCheck = async ({ functions }, input) => {
 };
 
 /** The format is `<configuration>/<code>`. See `getDeploymentFingerprint` in `infra/`. */
-const describeDeploymentDifference = (remoteDeployment: string | undefined, localDeployment: string): string => {
-  const [configuration, code] = (remoteDeployment ?? '').split('/');
+const describeDeploymentDifference = (remoteDeployment: string, localDeployment: string): string => {
+  const [configuration, code] = remoteDeployment.split('/');
   const [localConfiguration, localCode] = localDeployment.split('/');
   if (configuration === localConfiguration) return 'a different version';
   return code === localCode ? 'a different configuration' : 'a different version or configuration';

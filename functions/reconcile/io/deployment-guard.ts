@@ -50,4 +50,4 @@ export const throwIfConfigurationDiffers = async (
 };
 
 /** The format is `<configuration>/<code>`. See `getDeploymentFingerprint` in `infra/`. */
-const getConfigurationId = (deployment: string | undefined): string | undefined => deployment?.split('/')[0];
+const getConfigurationId = (deployment: string): string | undefined => deployment.split('/')[0];

@@ -111,10 +111,7 @@ export const hasNetworkPath = (
   { from, to }: { from: Region; to: Region },
 ): boolean => from === to || network[from]?.reachesOthers === true;
 
-/**
- * Delegates a test write to another Region. A missing response says nothing about its cache. That Region may run an
- * earlier release, which rejects any unknown request field.
- */
+/** Delegates a test write to another Region. A missing response says nothing about its cache. */
 const delegateWrite = async (
   functions: Ports['functions'],
   { name, remoteRegion: delegateRegion, target }: { name: string; remoteRegion: Region; target: Target },

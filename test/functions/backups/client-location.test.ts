@@ -131,7 +131,7 @@ test.each([
   ['^$', abroad, [foreign, undefined], [spare]],
   ['^$', undefined, [foreign, restored], [spare]],
   ['^$', atHome, [foreign, undefined], undefined],
-  ['Deploy this release', atHome, [foreign, undefined], [atHome]],
+  ['Deploy the same configuration', atHome, [foreign, undefined], [atHome]],
   ['--cluster-id catalog-use1 .*gdf cleanup', spare, [foreign, restored], [spare]],
   ['Choose a different ID in restore.us-east-1.spare', atHome, [foreign, foreign], [spare]],
 ])('a Region with a spare needs a free id that both Regions know: %s', (words, inUse, [first, second], reported) => {

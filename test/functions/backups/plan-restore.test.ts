@@ -119,11 +119,7 @@ test.each([
   const facts = { ...usual, request, cluster: { status: 'available', ...view }, isPublished: true };
   const { notes } = planRestore(facts, (backup) => buildCreateRequest(backup, { cache: catalog, region: away }));
   const report = buildRestoreReport({ restore: withNotes(aRestoration(request), notes) }, ago(0));
-  const firstStep = (more: object) =>
-    JSON.stringify(buildRollbackAdvice({ ...report, ...more }, catalog).commands?.[0]);
-  expect(firstStep({})).toMatch(words);
-  // An earlier release does not report it.
-  expect(firstStep({ codedNotes: undefined })).toContain('With cluster mode disabled');
+  expect(JSON.stringify(buildRollbackAdvice(report, catalog).commands?.[0])).toMatch(words);
 });
 
 const later = { backup: 'later', doubt: 'it is small' };

@@ -3,7 +3,6 @@ import type { GameDayMove } from '../../../functions/contract/game-day.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import { evaluateMove } from '../../../functions/game-day/move.ts';
 import type { EffectiveAutomation } from '../../../functions/state/automation-switch.ts';
-import { assessmentOf } from '../../support/evidence.ts';
 import { ago, instant, now } from '../../support/sessions.ts';
 
 const changingFor = (seconds: number) => ({ attempt: 80, changing: { attempts: 79, since: instant(ago(seconds)) } });
@@ -33,11 +32,6 @@ test.each<[isOver: boolean, guard: Guard, before: Partial<GameDayMove>, switchNo
     expect(evaluateMove(held, { previous, automation })).toMatchObject({ isOver, isMoved: false });
   },
 );
-
-test('a run that cannot read the automation switch uses the wording that a 0.1.0 game day matches', () => {
-  const { decision } = assessmentOf({ automation: 'unreadable' });
-  expect(decision.reason).toMatch(/^AutomationOff: the switch cannot be read/);
-});
 
 test('a failback held by AlreadyPrimary is retried only while the other Region still publishes itself', () => {
   const objections = [{ guard: 'AlreadyPrimary' as const, reason: 'it is' }];

@@ -61,7 +61,7 @@ test.each<[why: string | undefined, Partial<SimulatedOutageFacts>]>([
   ['needs gameDays.outageLimit', { datastore: { ...sessions, gameDays: undefined } }],
   ['requires a regular game day', { hasPassedGameDay: false }],
   ['the same version', { deployments: [answered('a/1'), answered('a/0')] }],
-  ['the same version', { deployments: [failed('dark'), answered(undefined)] }],
+  ['the same version', { deployments: [failed('dark'), failed('unknown')] }],
   ['requires reachesOthers in us-west-2 and a client alarm', { datastore: { ...allowing, clientAlarms: [] } }],
   ['cooldown lasts until', { promotedAt: now - 3_599_000 }],
   ['less than ten minutes ago', noted({ outage: { servedSince: instant(now - 599_000) } })],

@@ -420,7 +420,7 @@ test.each<[wakes: boolean, what: string, Page]>([
   [true, 'the old primary accepted writes', moved({ ...counted, areRolesTrue: true })],
   [true, 'the old primary is not demoted', moved({ ...aFence, areRolesTrue: true })],
   [false, 'secondaries say master', moved({ ...counted, demotedAt: undefined })],
-  [false, 'an earlier release gave no count', moved({ ...counted, areRolesTrue: true, changes: undefined })],
+  [false, 'the nodes reported no count', moved({ ...counted, areRolesTrue: true, changes: undefined })],
   [false, 'the demotion restarted a node', moved({ ...demoted, areRolesTrue: true, brokenBy: 'Restarted' })],
   [false, 'no pause was wanted', moved(undefined)],
   [true, 'it took ten minutes without a pause', moved(undefined, 600)],

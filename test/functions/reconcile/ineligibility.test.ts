@@ -86,7 +86,7 @@ type Answer = Parameters<typeof getPreferredIneligibility>[0];
 
 test.each<[what: string, answer: Answer, before: [number, number] | undefined, known: RegExp | undefined]>([
   ['reports that it is ineligible', answered('it is empty'), undefined, /it is empty/],
-  ['has recovered, or runs an earlier release', answered(undefined), [120, 60], undefined],
+  ['has recovered', answered(undefined), [120, 60], undefined],
   ['fails to respond once', failed('unknown'), undefined, undefined],
   ['fails to respond again', failed('unknown'), [60, 60], /Reconcile function is not responding/],
   ['was ineligible a minute ago, and cannot be asked', undefined, [120, 60], /it was unfit/],

@@ -15,8 +15,7 @@ const touchResult = answered(response);
 test.each([
   ['a running cluster', lockedOut, 'available', 'connect'],
   ['a cluster that is being deleted', lockedOut, 'deleting', undefined],
-  ['a refused connection', { ...lockedOut, timeout: 'none', delegatedTo: east }, 'available', undefined],
-  ['a check by an earlier release', { reach: 'unreachable', delegatedTo: east }, 'available', 'unknown'],
+  ['a refused connection', { ...lockedOut, timeout: 'none' }, 'available', undefined],
 ] as const)('the timeout that operators are told about for %s', (_, check, status, timeout) => {
   expect(findTimeout(check, answered({ status }))).toBe(timeout);
 });

@@ -70,7 +70,7 @@ test('a write counts against the count of changes only within the lease', () => 
   expect(causes).toEqual(['Count', undefined]);
 });
 
-test('the journal stores the count outside the fence, which earlier versions parse strictly', () => {
+test('the journal stores the count outside the fence', () => {
   expect(toStoredFence(counted).fence).toStrictEqual(held);
   expect(fromStoredFence(toStoredFence(counted))).toStrictEqual(counted);
 });

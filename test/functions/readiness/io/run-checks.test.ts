@@ -88,7 +88,7 @@ const changingFor =
   };
 
 const runs =
-  (deployment: string | undefined) =>
+  (deployment: string) =>
   ({ ports }: Stage): void =>
     void Object.assign(ports.functions, { getDeploymentId: async () => deployment });
 
@@ -155,7 +155,7 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   ],
   ['DeploymentsDiffer', 'us-east-1 runs a different configuration from us-west-2', runs('two/one')],
   ['DeploymentsDiffer', 'us-east-1 runs a different version from us-west-2', runs('one/two')],
-  ['DeploymentsDiffer', 'us-east-1 runs a different version or configuration', runs(undefined)],
+  ['DeploymentsDiffer', 'us-east-1 runs a different version or configuration', runs('two/two')],
   [
     'DeploymentsDiffer',
     'nothing is deployed in us-east-1',
