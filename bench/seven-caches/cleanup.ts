@@ -3,14 +3,14 @@ import type { Stage } from '../../test/simulation.ts';
 import { type Gdf, printedCommands } from '../../test/stage/actors/gdf.ts';
 
 /**
- * Runs the commands that `gdf ready --caches` prints, and the clean-ups that those print, until it passes. Returns their
+ * Runs the commands that `gdf ready` prints, and the clean-ups that those print, until it passes. Returns their
  * number. The operator first waits until the old clusters have been idle for long enough.
  */
 export const countCleanupCommands = async (stage: Stage, gdf: Gdf['run']): Promise<number> => {
   await stage.advance(15 * minuteMs);
   let count = 0;
   for (let round = 0; round < 3; round++) {
-    const ready = await gdf('gdf ready --caches');
+    const ready = await gdf('gdf ready');
     if (ready.status === 0) return count;
     if (/^\s*aws /m.test(ready.text)) throw new Error(`gdf ready prints a command of the AWS CLI:\n${ready.text}`);
     // A set also yields the members that are added while it is iterated.
@@ -20,5 +20,5 @@ export const countCleanupCommands = async (stage: Stage, gdf: Gdf['run']): Promi
     count += lines.size;
     await stage.advance(12 * minuteMs);
   }
-  throw new Error(`gdf ready --caches still fails after ${count} commands`);
+  throw new Error(`gdf ready still fails after ${count} commands`);
 };

@@ -76,7 +76,7 @@ const playMoves = async (scene: Scene): Promise<Figures> => {
     'failback: the application works nowhere, s': failback.downSeconds,
     'failback: restarts in the target Region': failback.restarts,
     'failback: until the last command ends, s': failback.seconds,
-    'failback: commands until gdf ready --caches passes': procedure({ from: away, to: home }).length + cleanupCommands,
+    'failback: commands until gdf ready passes': procedure({ from: away, to: home }).length + cleanupCommands,
     'one slow restore: the application works nowhere, s': slow.downSeconds,
     'one slow restore: restarts in the target Region': slow.restarts,
     'one slow restore: until the last command ends, s': slow.seconds,
@@ -125,7 +125,7 @@ const measureMove = async (scene: Scene, move: Move) => {
     for (const line of procedure(move)) await succeed(gdf, line);
     times.seconds = toSeconds();
     // Only `gdf move` waits for the old tasks.
-    while (move.stopsWriters && procedure !== withMove && (await gdf('gdf status --caches')).status !== 0)
+    while (move.stopsWriters && procedure !== withMove && (await gdf('gdf status')).status !== 0)
       await stage.advance(10_000);
     times.stoppedSeconds = toSeconds();
     application.isWriting = true;

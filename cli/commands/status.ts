@@ -13,7 +13,6 @@ export const status = command('status', {
   examples: ['gdf status', 'gdf status sessions --watch', 'gdf status --json'],
 })
   .argument('[datastore]', 'show details for this datastore or backed-up cache')
-  .option('--caches', 'include backed-up caches in the exit status and the JSON output')
   .option('--watch', `refresh every ${watchIntervalMs / 1000} s until you press Ctrl-C`)
   .action(async (name, options) => {
     const { showStatus } = await import('../inspect/overview/show-status.ts');

@@ -281,18 +281,13 @@ test.each([
 });
 
 test.each([
-  [undefined, { output: 'text' }, [1, 1, false]],
-  [undefined, { output: 'json' }, [1, 0, false]],
-  [undefined, { output: 'json', caches: true }, [1, 1, true]],
-  ['catalog', { output: 'json' }, [0, 1, true]],
-  ['sessions', { output: 'text' }, [1, 0, false]],
-] as const)(
-  'the name %s with %j selects the right datastores and caches, and determines whether caches count',
-  (name, asked, shown) => {
-    const { datastores, caches } = selectDatastoresAndCaches(config, name, asked);
-    expect([datastores.length, caches.shown.length, caches.affectsExitStatus]).toEqual(shown);
-  },
-);
+  [undefined, [1, 1]],
+  ['catalog', [0, 1]],
+  ['sessions', [1, 0]],
+] as const)('the name %s selects the right datastores and caches', (name, counts) => {
+  const { datastores, caches } = selectDatastoresAndCaches(config, name);
+  expect([datastores.length, caches.length]).toEqual(counts);
+});
 
 test('after a restore, gdf ready evaluates the Region that clients left, and does not suggest a test in the active Region', () => {
   const found = evaluateCacheReadiness(restored());

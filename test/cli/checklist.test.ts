@@ -192,13 +192,6 @@ test('gdf checklist needs no credentials, and prints no commands for a real acco
 
 const printed = (config: Config) => JSON.stringify(stepsOf(config));
 
-test('the readiness check includes the backed-up caches', () => {
-  expect([seven, configOf('default')].map((config) => printed(config).includes('ready --caches'))).toEqual([
-    true,
-    false,
-  ]);
-});
-
 test('a team that lists ECS services is not sent to the page on Kubernetes', () => {
   const carts = { ...seven.backups?.carts, ecsServices: undefined };
   expect(printed(Object({ ...seven, backups: { carts } }))).not.toContain('kubernetes.md');

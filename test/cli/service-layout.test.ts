@@ -15,7 +15,7 @@ test.each([
   ['the split has not been paged yet', 'sessions', { accounts: east }, false, [false, false]],
   ['the split has ended, but the incident is still open', 'sessions', {}, true, [false, false]],
   ['only another service is split', 'jobs', { accounts: east }, true, [false, false]],
-])('the exit status with and without --caches, if %s', (_, name, difference, isPaged, expected) => {
+])('a split among all caches, and among the datastores alone, if %s', (_, name, difference, isPaged, expected) => {
   const status = { name, layout: { config, locations: at({ ...together, ...difference }), isPaged } };
   expect([hasSplitIncident(status), hasSplitIncident(status, 'datastores')]).toEqual(expected);
 });

@@ -31,13 +31,10 @@ export class AllCaches {
     this.#ctrlC = ctrlC;
   }
 
-  /**
-   * Runs `gdf status` without a name. If there are also datastores, the caches affect its exit status only with
-   * `--caches`.
-   */
+  /** Runs `gdf status` without a name. */
   async lookAtStatus(): Promise<void> {
     const { config, now } = this.#stage;
-    const line = Object.keys(config.datastores).length > 0 ? 'gdf status --caches' : 'gdf status';
+    const line = 'gdf status';
     const at = now();
     const ran = await this.#gdf.run(line);
     for (const { name, commands } of this.#stories)

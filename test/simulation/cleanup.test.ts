@@ -88,7 +88,7 @@ test('after an outage, three commands fail back every kind of cache and make it 
     expect(first).toMatchObject(saying(1, /id = "legacy-use1-b@us-east-1".*name them.*waiting.*Deleted 3 of 6/s));
     expect(first.text).toMatch(/not an aws_elasticache_cluster.*will delete 3 clusters, and skip 3\./s);
     expect(deletedIn(stage)).toEqual(['carts-usw2', 'catalog-usw2', 'legacy-usw2']);
-    const ready = await gdf('gdf ready --caches');
+    const ready = await gdf('gdf ready');
     expect(ready).toMatchObject(saying(1, /^(?!.*aws )/s));
     expect(offered(ready, 'To delete those clusters')).toBe(offered(first, 'If you no longer need'));
     expect(await gdf(offered(first, 'If you no longer need'))).toMatchObject(
@@ -98,7 +98,7 @@ test('after an outage, three commands fail back every kind of cache and make it 
     // CloudWatch is minutes behind, so only the deletion's own snapshot has the very last writes.
     for (const { detail } of stage.history.entries.filter(isDeletion))
       expect(JSON.stringify(detail?.input)).toMatch(/"FinalSnapshot\w+":"final-2-/);
-    expect((await gdf('gdf ready --caches')).status).toBe(0);
+    expect((await gdf('gdf ready')).status).toBe(0);
     expect(await gdf('gdf cleanup')).toMatchObject(saying(0, /no unused clusters/));
     expect(await gdf('gdf cleanup legacy-use1')).toMatchObject(saying(0, /does not exist/));
   }));

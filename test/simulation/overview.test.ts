@@ -109,11 +109,10 @@ test(
       await stage.advance(4 * minuteMs);
       await expectTrueRows(stage, gdf);
       expect(await gdf('gdf status')).toMatchObject(
-        saying(0, /jobs: Clients cannot write.*Automation is off.*restore jobs\n.*add --caches\.$/s),
+        saying(1, /jobs: Clients cannot write.*Automation is off.*restore jobs$/ms),
       );
-      expect(await gdf('gdf status --caches')).toMatchObject(saying(1, /^(?!.*exit status)/s));
       expect(await gdf('gdf ready')).toMatchObject(saying(0, /\nThe exit status is 0 because .*$/));
-      expect(JSON.parse((await gdf('gdf status --json')).text)).toHaveLength(2);
+      expect(JSON.parse((await gdf('gdf status --json')).text)).toHaveLength(7);
 
       stage.ecs.change(stage.ecs.web(home), { runTask: failingTask });
       await gdf(`gdf switchover sessions --region ${away}`);

@@ -71,7 +71,6 @@ test('if only a datastore is dead, its request names gdf move, and the split is 
     expect(Number(incident?.at) - splitAt).toBeGreaterThan(5 * minute);
     expect(Number(incident?.at) - splitAt).toBeLessThan(7 * minute);
     expect(incident?.text).toContain(`gdf move --region ${away} --dry-run`);
-    // The two datastores are apart, so the split counts even without --caches.
     const status = await gdf('gdf status');
     expect(status.status).toBe(1);
     expect(status.text.match(/gdf move .*/g)).toHaveLength(2);
@@ -117,7 +116,7 @@ test('a batch warns about the cache that it skips, and the exit status is 1 once
     const result = await gdf(`gdf restore --all --fresh --region ${away}`);
     expect(warnings(result)).toEqual([expect.stringMatching(/^Moving only catalog and legacy .* uses carts in/)]);
     await stage.advance(7 * minute);
-    expect(await gdf('gdf status --caches')).toMatchObject(saying(1, /CachesSplit/));
+    expect(await gdf('gdf status')).toMatchObject(saying(1, /CachesSplit/));
   }));
 
 test.each([

@@ -49,7 +49,7 @@ test('when everything is healthy, each command fits 80 columns and ends with its
   atATerminal({ shape: 'backups' }, async (type) => {
     await type('gdf status', /^catalog: There is no good backup in us-west-2\. For next steps: \S+ ready catalog$/);
     await type('gdf ready', /^The exit status is 0 only because it ignores backed-up caches\./);
-    await type('gdf ready --caches', /^Not ready for a restore: catalog in us-west-2\.$/);
+    await type('gdf ready', /^Not ready for a restore: catalog in us-west-2\.$/);
     await type(
       'gdf ready sessions',
       /^Ready for a failover \(last full check at \d.* UTC\)\. None of the findings above would block it\.$/,

@@ -58,7 +58,7 @@ import {
 } from '../../../functions/state/published-parameter.ts';
 import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { openRegionJournal } from '../../aws/region-journal.ts';
-import type { Connection, Session } from '../../aws/session.ts';
+import type { Session } from '../../aws/session.ts';
 import { getAdapter, shareRead } from '../../aws/shared.ts';
 import { type NamedDatastore, resolveDatastoreOrCache, selectDatastores } from '../../config/datastores.ts';
 import type { PagerFailure } from '../readiness/pager-topic.ts';
@@ -133,36 +133,19 @@ export interface CacheState {
   readonly layout?: ServiceLayout;
 }
 
-/** The caches that a command shows, and whether they affect its exit status. */
-export interface CacheSelection {
-  readonly shown: readonly [string, BackedUpCache][];
-  readonly affectsExitStatus: boolean;
-}
-
 /**
  * Selects the datastore or cache with the given name, or all datastores and caches if no name is given. Throws
- * `UsageError` for an unknown name. Existing scripts expect only datastores, so the JSON output and the exit status
- * include caches only on request.
+ * `UsageError` for an unknown name.
  */
 export const selectDatastoresAndCaches = (
   config: Config,
   requestedName: string | undefined,
-  options: Pick<Connection, 'output'> & { readonly caches?: true },
-): { readonly datastores: readonly NamedDatastore[]; readonly caches: CacheSelection } => {
-  const allCaches = Object.entries(config.backups ?? {});
-  if (allCaches.length === 0)
-    return { datastores: selectDatastores(config, requestedName), caches: { shown: [], affectsExitStatus: false } };
+): { readonly datastores: readonly NamedDatastore[]; readonly caches: readonly [string, BackedUpCache][] } => {
+  const caches = Object.entries(config.backups ?? {});
+  if (caches.length === 0) return { datastores: selectDatastores(config, requestedName), caches };
   const name = requestedName && resolveDatastoreOrCache(config, requestedName).name;
   const isSelected = ([candidate]: readonly [string, unknown]): boolean => name === undefined || candidate === name;
-  const datastores = Object.entries(config.datastores).filter(isSelected);
-  const affectsExitStatus = options.caches === true || datastores.length === 0;
-  return {
-    datastores,
-    caches: {
-      shown: affectsExitStatus || options.output === 'text' ? allCaches.filter(isSelected) : [],
-      affectsExitStatus,
-    },
-  };
+  return { datastores: Object.entries(config.datastores).filter(isSelected), caches: caches.filter(isSelected) };
 };
 
 /** Reads a cache's state from both Regions concurrently. Read-only, never rejects, and returns within the timeout. */

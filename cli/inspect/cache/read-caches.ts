@@ -1,7 +1,8 @@
+import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Session } from '../../aws/session.ts';
 import { assertValidCredentials, explainRejections } from '../../output/failure.ts';
 import { withRecentWrites } from './cache-writes.ts';
-import { type CacheSelection, type CacheState, createRestoreLister, listCacheReads, readCache } from './read-cache.ts';
+import { type CacheState, createRestoreLister, listCacheReads, readCache } from './read-cache.ts';
 
 /**
  * Reads all caches concurrently. `failures` explains the reads that failed. Throws `UsageError` for invalid
@@ -9,11 +10,11 @@ import { type CacheSelection, type CacheState, createRestoreLister, listCacheRea
  */
 export const readCaches = async (
   session: Session,
-  caches: CacheSelection,
+  caches: readonly [string, BackedUpCache][],
 ): Promise<{ readonly states: readonly CacheState[]; readonly failures: readonly string[] }> => {
   const runs = createRestoreLister(session);
   const cacheStates: readonly CacheState[] = await Promise.all(
-    caches.shown.map(async (entry) => withRecentWrites(session, await readCache(session, entry, runs))),
+    caches.map(async (entry) => withRecentWrites(session, await readCache(session, entry, runs))),
   );
   return { states: cacheStates, failures: describeRejectedReads(session, cacheStates) };
 };

@@ -39,9 +39,3 @@ export const buildSparseTable = <Title extends string>(
   const toCells = (row: Cells<Title>): readonly Piece[] => usedTitles.map((title) => row[title] ?? '-');
   return table(usedTitles, rows.map(toCells));
 };
-
-/** Printed last if the exit status is 0 but would be 1 with `--caches`. */
-export const ignoredCachesWarning: Line = {
-  text: 'The exit status is 0 only because it ignores backed-up caches. To include them, add --caches.',
-  style: 'warn',
-};

@@ -25,19 +25,18 @@ import { buildPagerRow, listPagerReadiness, readPagerFailures, withPagerSummary 
 import { formatConclusionLine, formatRowLines } from '../readiness/rows.ts';
 import { buildServiceReadinessRow, readServiceReadiness, withServiceSummary } from '../services/service-readiness.ts';
 import { getClusterModeMismatchWarning } from './cluster-mode.ts';
-import { ignoredCachesWarning } from './frame.ts';
 import { formatReadyOverview, type ReadinessData } from './ready-overview.ts';
 
 /**
  * Prints the problems that `Reconcile` found in each Region that would affect the next failover. Returns the exit
- * status, which is 1 if a problem blocks a failover, if a Region has not run a check recently, if a pager topic keeps
- * rejecting messages, or during an outage.
+ * status, which is 1 if a problem blocks a failover or a restore, if a Region has not run a check recently, if a pager
+ * topic keeps rejecting messages, or during a datastore's outage.
  */
 export const showReadiness = async (connection: Connection, name: string | undefined): Promise<number> => {
   const session = await openSession(connection);
-  const { datastores, caches } = selectDatastoresAndCaches(session.config, name, connection);
+  const { datastores, caches } = selectDatastoresAndCaches(session.config, name);
   const reads = datastores.map(([item, datastore]) => readStatus(session, item, datastore));
-  const selected = [...datastores, ...caches.shown];
+  const selected = [...datastores, ...caches];
   const [statuses, { states: cacheStates, failures }, services, pagerFailures] = await Promise.all([
     Promise.all(reads),
     readCaches(session, caches).then(async (read) => ({
@@ -64,13 +63,9 @@ export const showReadiness = async (connection: Connection, name: string | undef
     services,
   );
   if (!isJson) terminal.print(...withPagerSummary(conclusions, pagerFailures).map(formatConclusionLine));
-  const notReadyResults = [...cacheResults, ...services, ...pagerResults].filter((item) => !item.isReady);
-  const affectsExitStatus = notReadyResults.some(
-    ({ datastore }) => caches.affectsExitStatus || Object.hasOwn(session.config.datastores, datastore),
-  );
-  if (affectsExitStatus || !datastoreResults.every((item) => isReady(item, Date.now()))) return 1;
-  if (notReadyResults.length > 0) terminal.print(ignoredCachesWarning);
-  else if (isOverview && !isJson && cacheStates.some(findCacheOutage)) terminal.print(ignoredOutageWarning);
+  const hasBlocker = [...cacheResults, ...services, ...pagerResults].some((item) => !item.isReady);
+  if (hasBlocker || !datastoreResults.every((item) => isReady(item, Date.now()))) return 1;
+  if (isOverview && !isJson && cacheStates.some(findCacheOutage)) terminal.print(ignoredOutageWarning);
   return 0;
 };
 

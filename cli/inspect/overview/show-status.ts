@@ -15,11 +15,11 @@ import { formatDatastoreStatus } from '../datastore/status-lines.ts';
 import { readPagerFailures, selectPagerFailures, toPagerJson } from '../readiness/pager-topic.ts';
 import { hasSplitIncident, hasStrandedIncident } from '../services/service-layout.ts';
 import { areAllServicesCurrent, toServicesJson } from '../services/service-status.ts';
-import { ignoredCachesWarning, type OverviewData } from './frame.ts';
+import type { OverviewData } from './frame.ts';
 import { formatStatusOverview } from './status-overview.ts';
 
 /**
- * Returns a function that reads and prints the status of one datastore or of all datastores. That function returns the
+ * Returns a function that reads and prints the status of one datastore or cache, or of all. That function returns the
  * exit status, which is 1 if any clients cannot write or if write availability is unknown.
  */
 export const showStatus = async (
@@ -27,12 +27,12 @@ export const showStatus = async (
   name: string | undefined,
 ): Promise<() => Promise<number>> => {
   const session = await openSession(connection);
-  const { datastores, caches } = selectDatastoresAndCaches(session.config, name, connection);
+  const { datastores, caches } = selectDatastoresAndCaches(session.config, name);
   return async () => {
     const [datastoreReads, { states: cacheReads, failures }, pagerFailures] = await Promise.all([
       Promise.all(datastores.map(([item, datastore]) => readStatus(session, item, datastore))),
       readCaches(session, caches),
-      readPagerFailures(session, [...datastores, ...caches.shown]),
+      readPagerFailures(session, [...datastores, ...caches]),
     ]);
     const statuses = datastoreReads.map((item) => ({
       ...item,
@@ -53,10 +53,8 @@ export const showStatus = async (
     terminal.printMessage(
       ...new Set([...statuses.flatMap((status) => describeFailures(session, status)), ...failures]),
     );
-    const areCachesHealthy = cacheStates.every(isCacheHealthy) && !statuses.some((status) => hasSplitIncident(status));
-    if (!statuses.every(isHealthy) || (caches.affectsExitStatus && !areCachesHealthy)) return 1;
-    if (!areCachesHealthy) terminal.print(ignoredCachesWarning);
-    return 0;
+    const isSplit = statuses.some((status) => hasSplitIncident(status));
+    return statuses.every(isHealthy) && cacheStates.every(isCacheHealthy) && !isSplit ? 0 : 1;
   };
 };
 

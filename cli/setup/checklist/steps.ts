@@ -173,12 +173,10 @@ const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => 
   ];
 };
 
-const listVerifyActions = ({ config, flags }: Context): readonly Action[] => [
+const listVerifyActions = ({ flags }: Context): readonly Action[] => [
   {
     instruction: 'Check the deployment, and send a test page from each Region:',
-    text: [hasBackups(config) ? 'ready --caches' : 'ready', 'ready --page']
-      .map((command) => `${gdf} ${command}${flags}`)
-      .join('\n'),
+    text: ['ready', 'ready --page'].map((command) => `${gdf} ${command}${flags}`).join('\n'),
   },
 ];
 

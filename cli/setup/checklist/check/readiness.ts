@@ -71,7 +71,7 @@ const evaluateVerdict = ({ flags }: CheckContext, verdict: Verdict): readonly Fi
       state: 'missing',
       subject,
       detail,
-      actions: [{ instruction: 'To see each cause and its remedy:', text: `${gdf} ready --caches${flags}` }],
+      actions: [{ instruction: 'To see each cause and its remedy:', text: `${gdf} ready${flags}` }],
     },
   ];
 };
