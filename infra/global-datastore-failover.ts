@@ -49,9 +49,6 @@ export interface GlobalDatastoreFailoverProps extends VpcNetworkProps, TopicProp
   readonly roles?: TeamRoles;
 }
 
-/** An alias for backward compatibility, in which `region` is required. */
-export type GlobalDatastoreProps = Pick<Required<GlobalDatastoreFailoverProps>, 'config' | 'region'>;
-
 /**
  * Fails the configured Global Datastores over to its stack's Region. Add one to a stack in every member Region. Each
  * promotes only its own Region and does not depend on the other Regions.

@@ -4,7 +4,6 @@ import { availableParallelism } from 'node:os';
 import { Profile } from '../functions/contract/policy.ts';
 import { parseCommandLine, parseWholeNumber, runProgram, UsageError } from '../sandbox/commands/command-line.ts';
 import { inProcesses } from './simulation/campaign/processes.ts';
-import { retiredScenarios } from './simulation/campaign/retired-scenarios.ts';
 import { loadScenarios } from './simulation/campaign/scenarios.ts';
 import { summarise } from './simulation/campaign/summary.ts';
 import type { Result, Share } from './simulation/campaign/worker.ts';
@@ -67,7 +66,9 @@ await runProgram('simulate', async () => {
   const jobs = parseWholeNumber('--jobs', values.jobs, { min: 1, max: 256 }) ?? availableParallelism();
   // A scenario with many datastores takes as long as ten others, so it runs only by name, or with `--all`.
   const usual = [...all.values()].filter(({ shape }) => values.all || shape !== 'many').map(({ name }) => name);
-  const scenarios = values.scenario === undefined ? usual : scenariosCalled(values.scenario, { all, usual });
+  if (values.scenario !== undefined && !all.has(values.scenario))
+    throw new UsageError(`there is no scenario called ${values.scenario}: --list shows them`);
+  const scenarios = values.scenario === undefined ? usual : [values.scenario];
   const swarm = !values.plain;
   const profile = profileOf(values.profile);
   if (values.history !== undefined) await writeHistory(values.history, { seed, swarm, scenarios, profile });
@@ -106,18 +107,6 @@ await runProgram('simulate', async () => {
   const done = failovers === undefined ? results.length === runs : made >= failovers;
   return done && results.every(({ problems }) => problems.length === 0) ? 0 : 1;
 });
-
-function scenariosCalled(
-  name: string,
-  { all, usual }: { all: ReadonlyMap<string, unknown>; usual: readonly string[] },
-): readonly string[] {
-  if (all.has(name)) return [name];
-  const plain = name.replace(/-throttled$/, '');
-  if (plain !== name && all.has(plain)) return [plain];
-  if (!retiredScenarios.has(name)) throw new UsageError(`there is no scenario called ${name}: --list shows them`);
-  console.error(`${name} is gone: the others play its situation`);
-  return usual;
-}
 
 function say(text: string): number {
   console.log(text);
