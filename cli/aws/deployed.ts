@@ -34,23 +34,17 @@ export const readDeployed = (
     parseDeployedState(await getReconcileVariables(session, region), { config: session.config, name }),
   );
 
-/**
- * A version 0.1 stack stores only the configuration hash. If it matches the local file, the settings are taken from the
- * file. Pure.
- */
+/** Extracts one datastore's settings from the environment variables of `Reconcile`. Pure. */
 export const parseDeployedState = (
   environment: Variables,
   { config, name }: { readonly config: Config; readonly name: string },
 ): DeployedState => {
   const hash = environment[variables.deployment]?.split('/')[0];
-  const matchesLocalFile = hash === hashConfiguration(config);
   const settings = DeployedSettings.safeParse(parseJson(environment[settingsVariable])).data;
-  const localDatastore = matchesLocalFile ? config.datastores[name] : undefined;
   const isListed = settings !== undefined && Object.hasOwn(settings, name);
-  const [automation = localDatastore?.policy.automation, profile = localDatastore?.profile] =
-    (isListed && settings[name]) || [];
+  const [automation, profile] = (isListed && settings[name]) || [];
   return {
-    isOther: hash !== undefined && !matchesLocalFile,
+    isOther: hash !== undefined && hash !== hashConfiguration(config),
     isMissing: settings !== undefined && !isListed,
     automation,
     profile,

@@ -23,12 +23,14 @@ export type SimulatedSetup = z.infer<typeof SimulatedSetup>;
 
 export const getSandboxAddress = (port = String(sandboxPort)): string => `http://127.0.0.1:${port}`;
 
-/**
- * Fetches the configuration that a sandbox simulates. Undefined if the response does not include it, as in version
- * 0.2.0. Throws `UsageError` if there is no response.
- */
-export const fetchSimulatedSetup = async (address: string): Promise<SimulatedSetup | undefined> =>
-  SimulatedSetup.safeParse(await fetchJson(address, simulatedConfigPath)).data;
+/** Fetches the configuration that a sandbox simulates. Throws `UsageError` if no sandbox provides it. */
+export const fetchSimulatedSetup = async (address: string): Promise<SimulatedSetup> => {
+  const { data } = SimulatedSetup.safeParse(await fetchJson(address, simulatedConfigPath));
+  if (data) return data;
+  throw new UsageError(
+    `the server at ${address} is not a sandbox that gdf can use: start one with ${gdf} sandbox up, or specify its --port`,
+  );
+};
 
 /**
  * The path at which a sandbox serves the connection details of a datastore or a cache. They replace the VPC's DNS,
@@ -48,9 +50,7 @@ export type CacheAccess = z.infer<typeof CacheAccess>;
 export const fetchCacheAccess = async (address: string, datastore: string): Promise<CacheAccess> => {
   const { data } = CacheAccess.safeParse(await fetchJson(address, getCacheAccessPath(datastore)));
   if (data) return data;
-  throw new UsageError(
-    `the sandbox at ${address} is older than gdf, or does not simulate ${datastore}: restart it with ${gdf} sandbox up`,
-  );
+  throw new UsageError(`the sandbox at ${address} does not simulate ${datastore}: restart it with ${gdf} sandbox up`);
 };
 
 const fetchJson = async (address: string, path: string): Promise<unknown> => {

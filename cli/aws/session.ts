@@ -4,12 +4,7 @@ import { hashConfiguration } from '../../functions/contract/deployed-settings.ts
 import { describeDeployment } from '../../functions/contract/deployment.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Runtime } from '../../functions/middleware/runtime.ts';
-import {
-  type ConfigSelection,
-  formatDeploymentNotice,
-  loadDemoConfig,
-  readSelectedConfig,
-} from '../config/load-config.ts';
+import { type ConfigSelection, formatDeploymentNotice, readSelectedConfig } from '../config/load-config.ts';
 import type { CallTarget } from '../output/failure.ts';
 import { sandboxProgram } from '../output/programs.ts';
 import { terminal } from '../output/terminal.ts';
@@ -94,8 +89,8 @@ export const openSession = async (connection: Connection): Promise<Session> => {
 const readSandboxConfig = async ({ config: file, deployment, port }: Connection): Promise<Config> => {
   const specifiedConfig = file === undefined ? undefined : await readSelectedConfig({ config: file, deployment });
   const simulatedSetup = await fetchSimulatedSetup(getSandboxAddress(port));
-  if (specifiedConfig && hashConfiguration(specifiedConfig) !== simulatedSetup?.written) return specifiedConfig;
-  const config = simulatedSetup?.config ?? (await loadDemoConfig());
+  if (specifiedConfig && hashConfiguration(specifiedConfig) !== simulatedSetup.written) return specifiedConfig;
+  const { config } = simulatedSetup;
   if (deployment === undefined || deployment === config.name) return config;
   throw new UsageError(
     `the sandbox is simulating ${describeDeployment(config.name)}: start one with ${sandboxProgram} up --deployment ${deployment}, or specify its --port`,

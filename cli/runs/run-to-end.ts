@@ -1,7 +1,5 @@
-import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { RunState } from '../../functions/contract/run-state.ts';
 import { getCaughtErrorMessage } from '../../functions/shared/errors.ts';
 import type { Session } from '../aws/session.ts';
 import { type CompletedRun, followRun, type Step } from './follow-run.ts';
@@ -30,17 +28,4 @@ export const runToEnd = async (
 export const describeRunFailure = ({ end: { status, error, cause } }: CompletedRun): string => {
   if (status === 'SUCCEEDED') return 'this version of gdf cannot read the result';
   return error === undefined ? status : `${error}: ${getCaughtErrorMessage({ Error: error, Cause: cause })}`;
-};
-
-/**
- * Returns the field that `--allow-stale-dns` adds to a switchover request. A Region on version 0.2.0 would reject the
- * field, and the rejection would page the on-call engineer. That version does not check DNS either, so a dry run
- * without the field shows whether the Region supports it.
- */
-export const resolveAllowStaleDns = async (
-  session: Session,
-  { region, request }: { readonly region: Region; readonly request: Request },
-): Promise<{ readonly allowStaleDns?: true }> => {
-  const { state } = await runToEnd(session, { region, request: { ...request, dryRun: true } });
-  return parseLenient(RunState.partial(), state)?.assessment?.evidence.move?.dns ? { allowStaleDns: true } : {};
 };

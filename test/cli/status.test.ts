@@ -173,7 +173,7 @@ test('gdf status uses the deployed automation setting, never the one in a file t
   expect(deployed({ ...other, DATASTORES: '{"sessions":["off","fast"]}' })).toMatchObject({ automation: 'off' });
   expect(deployed({ ...other, DATASTORES: '{}' })).toMatchObject({ isMissing: true });
   expect(deployed(other)).toMatchObject({ isOther: true, automation: undefined });
-  expect(deployed({ DEPLOYMENT: `${hashConfiguration(config)}/code` })).toMatchObject({ automation: 'auto' });
+  expect(deployed({ DEPLOYMENT: `${hashConfiguration(config)}/code` })).toMatchObject({ isOther: false });
   expect(getDisplayedAutomation({ configured: undefined, read: answered(undefined) }, now).automation).toBe('unknown');
   const regions = [{ ...reportOf(east), deployed: deployedAs('approve') }];
   expect(shown({ regions })).toContain('differs from what is deployed in us-east-1. The file sets automation to auto');

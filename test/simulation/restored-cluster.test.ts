@@ -52,7 +52,7 @@ test('a move includes the writes that a replica is missing, even if that replica
   }));
 
 test.each([
-  ['an older release', { cluster: false, replicas: 1 }, undefined, true],
+  ['a run that did not ask for the primary', { cluster: false, replicas: 1 }, undefined, true],
   ['cluster mode', { cluster: true, replicas: 1 }, true, true],
   ['no replicas', { cluster: true, replicas: 0 }, undefined, false],
 ])('gdf warns if a snapshot may have been taken from replicas: %s', (_, source, fromPrimary, isWarned) => {

@@ -229,7 +229,7 @@ const withSafeAction = (finding: RestoreFinding, cacheState: CacheState): Restor
   return { ...finding, todo: print(cacheState.deployment, action) };
 };
 
-/** A Region that runs an earlier release has never run this check, which is not a failure. */
+/** A new deployment has not run this check yet, which is not a failure. */
 const findStaleCheck = (checkedAt: string | undefined, now: Date): string | undefined => {
   const ageMs = checkedAt === undefined ? 0 : now.getTime() - Date.parse(checkedAt);
   return ageMs > 2 * hourMs

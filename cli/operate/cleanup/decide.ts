@@ -72,10 +72,7 @@ const maxMetricAgeMs = 5 * minuteMs;
 /** After a cutover, this long is normal for clients to leave and for the first backup to finish. */
 const settlingMs = 15 * minuteMs;
 
-/**
- * A restore counts its cluster's keys with up to four reads, and on earlier releases a dry run of the cutover adds up to
- * seven commands. This allows for the restore and a few dry runs.
- */
+/** A restore counts its cluster's keys with up to four reads. This allows for the restore and a few cutover attempts. */
 const maxOwnCommands = 32;
 
 export const decideCleanup = (candidate: Candidate): Decision => {

@@ -10,7 +10,7 @@ import type { Session } from '../../aws/session.ts';
 import { explainFailure } from '../../output/failure.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import type { ActiveRun } from '../../runs/active-run.ts';
-import { describeRunFailure, resolveAllowStaleDns, runToEnd } from '../../runs/run-to-end.ts';
+import { describeRunFailure, runToEnd } from '../../runs/run-to-end.ts';
 import { findReachableTarget } from '../failover/target.ts';
 import { type DatastoreState, findBlockingRun, hasLeft, listReportedPrimaries } from './datastore-state.ts';
 import { buildEvacuationInput, type EvacuationRequest } from './request.ts';
@@ -62,7 +62,7 @@ export const planDatastoreMove = async (
   if (to === undefined) return { name, step: 'fail', to, failure: describeMissingTarget(session, candidate) };
   try {
     const request = buildEvacuationInput(evacuation, name);
-    const staleDnsOption = evacuation.allowStaleDns && (await resolveAllowStaleDns(session, { region: to, request }));
+    const staleDnsOption = evacuation.allowStaleDns && { allowStaleDns: evacuation.allowStaleDns };
     const completedRun = await runToEnd(session, {
       region: to,
       request: { ...request, ...staleDnsOption, dryRun: true },

@@ -19,7 +19,6 @@ import type { Line } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { dryRunThenRun, type RunOptions, type RunPlan, showDryRun } from '../../runs/dry-run-then-run.ts';
 import { type CompletedRun, isApprovalState, type Step } from '../../runs/follow-run.ts';
-import { resolveAllowStaleDns } from '../../runs/run-to-end.ts';
 import type { FinishedRun, RunResult, Workflow } from '../../runs/run-workflow.ts';
 import { getSwitchoverWarnings } from '../../runs/running-game-day.ts';
 import { buildFailoverRunPage } from './failover-page.ts';
@@ -41,9 +40,6 @@ export const movePrimary = async (
   const namedDatastore = resolveDatastore(session.config, requestedName);
   const [name] = namedDatastore;
   const region = await chooseTargetRegion(session, namedDatastore, options.region);
-  const baseRequest = { datastore: name, ...options.request };
-  const staleDnsOption =
-    options.allowStaleDns && (await resolveAllowStaleDns(session, { region, request: baseRequest }));
   const isSwitchover = options.request.mode === 'switchover';
   // The dry run observes the primary from only one Region, where a network partition looks like an outage.
   const readClients = isSwitchover ? undefined : startAvailabilityRead(session, namedDatastore);
@@ -58,7 +54,7 @@ export const movePrimary = async (
   const plan = {
     workflow: failoverWorkflow,
     region,
-    request: { ...baseRequest, ...staleDnsOption },
+    request: { datastore: name, ...options.request, allowStaleDns: options.allowStaleDns },
     warnings: getWarnings,
     warningsIfBlocked: async (dryRun: FinishedRun) =>
       readClients ? [...getTimeoutWarning(name, (await readClients()).clients), ...(await readSplit(dryRun))] : [],

@@ -21,8 +21,7 @@ import { sendApprovalResponse, showPendingApproval } from '../approve/respond-to
 
 /**
  * Returns the deployed `outageLimit`, or the value in the local file if the Region does not respond. Throws
- * `UsageError` if there is none, because a Region on an earlier release would reject the request, which pages the
- * on-call engineer.
+ * `UsageError` if there is none, because the Region would refuse to simulate an outage.
  */
 export const readOutageLimit = async (
   session: Session,

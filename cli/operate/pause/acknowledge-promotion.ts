@@ -21,8 +21,7 @@ import { UsageError } from '../../output/usage-error.ts';
 
 /**
  * Acknowledges the last failover in every member Region. One Region would normally be enough, because the others read
- * the acknowledgement from it. However, that Region may go down first. Also, release 0.2.0 reads only the local copy,
- * and only if it has the latest epoch.
+ * the acknowledgement from it. However, that Region may go down first.
  *
  * Returns the exit status, which is 1 if no Region stored the acknowledgement or if a reachable Region failed to store
  * it.
@@ -111,9 +110,5 @@ export const acknowledgePromotion = async (
       }),
     ),
   );
-  if (writeResults.some(({ result }) => isUnreachable(result)))
-    terminal.printMessage(
-      'If that Region still runs release 0.2.0 or earlier, run this command again when it recovers.',
-    );
   return status;
 };

@@ -23,7 +23,7 @@ const warnAboutLag = (run: FinishedRun, reporter: Reporter): FinishedRun => {
 
 /**
  * Returns a warning if the snapshot may still have been taken from a replica. In cluster mode, ElastiCache chooses the
- * nodes, and older releases always use a replica. Pure.
+ * nodes. Pure.
  */
 export const getLagWarning = ({ backup, manifest }: Partial<BackupState>): string | undefined => {
   if (!backup?.source || !manifest || backup.source.replicas === 0) return undefined;

@@ -23,7 +23,7 @@ import { toSentence, withFullStop } from '../../../functions/shared/sentence.ts'
 import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
 import { formatTime } from '../../../functions/shared/time.ts';
 import { findHighestEpochValue } from '../../../functions/state/published-parameter.ts';
-import { evaluateActiveCluster, isCacheWritable, listCacheDifferences } from '../../inspect/cache/cache-clients.ts';
+import { isCacheWritable, listCacheDifferences } from '../../inspect/cache/cache-clients.ts';
 import { findClusterView, findCurrentCluster, listObservedClusters } from '../../inspect/cache/cache-clusters.ts';
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
 import { buildMoveCommands, type Move, type MoveResult, type SuggestedCommand, toBlockedMove } from './move.ts';
@@ -121,15 +121,13 @@ const suggestMoveWithoutData = (move: Move, cacheState: CacheState): readonly Su
   ];
 };
 
-/**
- * Checks that a backup would contain the data. Regions on 0.3.0 or earlier do not report why writes fail, but the
- * journal may.
- */
-export const findSourceBlocker = (move: Move, { state: cacheState, dryRun }: DryRunContext): MoveResult | undefined => {
-  const recordedState = evaluateActiveCluster(cacheState);
-  const observedState = dryRun.inUse ?? (recordedState?.condition === 'refusing' ? recordedState : undefined);
+/** Checks that a backup would contain the data. */
+export const findSourceBlocker = (
+  move: Move,
+  { inUse: observedState, servedBy }: RestoreReport,
+): MoveResult | undefined => {
   const { region } = move.from;
-  if (dryRun.servedBy === region || (observedState?.region === region && stillHasData(observedState.condition)))
+  if (servedBy === region || (observedState?.region === region && stillHasData(observedState.condition)))
     return undefined;
   const cause = `a move requires a responsive cache, but ${move.to.region} does not detect one in ${region}`;
   return {

@@ -52,9 +52,8 @@ export const dryRunRestore = async (
 ): Promise<MoveResult | Partial<StartedRestore>> => {
   const { run, report } = await runRestore(move, 'dryRun', { backup, dryRun: true });
   if (report?.outcome !== 'planned') return toMoveResult(run);
-  const context = { state: move.state, dryRun: report };
   const { restore = {} } = parseLenient(RestoreState.pick({ restore: true }), run.state) ?? {};
-  return findSourceBlocker(move, context) ?? findRestoreBlocker(move, context) ?? restore;
+  return findSourceBlocker(move, report) ?? findRestoreBlocker(move, { state: move.state, dryRun: report }) ?? restore;
 };
 
 /** Runs the steps in order until one of them ends the move. */
@@ -138,11 +137,7 @@ const awaitBackupCopy = async (move: MoveContext, freshBackup: FreshBackup): Pro
 
 /** Creates the cluster without moving the clients. Continues an earlier restore of the same backup. */
 export const restoreBackup = async (move: MoveContext, freshBackup: FreshBackup): Promise<MoveResult | undefined> => {
-  // Regions on 0.3.0 or earlier support neither field. Their runs move the clients automatically if the cache does not
-  // accept writes.
-  const dryRun = parseLenient(RestoreReport, move.runs.dryRun);
-  const keepClients = dryRun && !dryRun.inUse ? undefined : true;
-  const { run, report } = await runRestore(move, 'restore', { backup: freshBackup.backup, keepClients });
+  const { run, report } = await runRestore(move, 'restore', { backup: freshBackup.backup, keepClients: true });
   if (report?.outcome === 'restored') return completeMove(move, { ...freshBackup, report });
   return report?.outcome === 'held' && report.obstacles.length === 0 ? recheck(move, freshBackup) : toMoveResult(run);
 };

@@ -1,7 +1,7 @@
 import { stillHasData } from '../../../functions/backups/advice/condition.ts';
 import { describeWriteErrorRemedy } from '../../../functions/backups/advice/messages.ts';
 import { listReportNotes } from '../../../functions/backups/restore/notes.ts';
-import { advice, machineName, withSeverity, withStatement } from '../../../functions/contract/advice.ts';
+import { withSeverity, withStatement } from '../../../functions/contract/advice.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { RestoreReport } from '../../../functions/contract/restore.ts';
@@ -23,9 +23,8 @@ export const findClusterMissedByRun = (
   report: RestoreReport,
   seen: ObservedCluster | undefined,
 ): ObservedCluster | undefined => {
-  // Regions on 0.3.0 or earlier do not report why writes fail. Any other result from the run is more recent than the
-  // records that gdf reads.
-  const isUnobserved = report.inUse ? report.inUse.condition === 'unseen' : report.servedBy === undefined;
+  // Any other result from the run is more recent than the records that gdf reads.
+  const isUnobserved = report.inUse?.condition === 'unseen';
   const mayHaveData = stillHasData(seen?.condition) || seen?.isAvailable;
   return isUnobserved && seen?.region !== report.region && mayHaveData ? seen : undefined;
 };
@@ -35,7 +34,7 @@ export const applyCrossCheck = (
   page: Page,
   { report, seen }: { readonly report: RestoreReport; readonly seen: ObservedCluster },
 ): Page => {
-  const { cache, region, asked: request, inUse, obstacles } = report;
+  const { cache, region, asked: request, obstacles } = report;
   const finding = seen.isAvailable
     ? `gdf can reach ${seen.region}, and ElastiCache reports the cache there as available`
     : `gdf detects that the cache in ${seen.region} still has its data: ${seen.detail}`;
@@ -63,13 +62,11 @@ export const applyCrossCheck = (
     facts: [
       withStatement('SeenByGdf', `A restore ${seen.isAvailable ? 'may' : 'would'} move the clients to older data.`),
       ...listReportNotes(report),
-      inUse
-        ? 'With --keep-clients, the run only creates the cluster. --existing then moves the clients.'
-        : advice`To restore it anyway, start an execution of "${machineName(names.restore)}" in the console.`,
+      'With --keep-clients, the run only creates the cluster. --existing then moves the clients.',
     ],
-    requests: inUse
-      ? [{ label: purpose, region, stateMachine: names.restore, input: { cache, ...request, keepClients: true } }]
-      : [],
+    requests: [
+      { label: purpose, region, stateMachine: names.restore, input: { cache, ...request, keepClients: true } },
+    ],
   };
 };
 
