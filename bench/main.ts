@@ -21,7 +21,7 @@ const measurements: Readonly<Record<string, () => Promise<Measure>>> = {
   'approve-all': async () => (await import('./whole-region.ts')).lostRegion('approve'),
   'seven-caches': async () => (await import('./seven-caches.ts')).sevenCaches,
   status: async () => (await import('./status.ts')).status,
-  evacuation: async () => (await import('./whole-region.ts')).evacuation,
+  'planned-move': async () => (await import('./whole-region.ts')).plannedMove,
   restore: async () => (await import('./restore.ts')).restore,
   load: async () => (await import('./load.ts')).load,
   expiry: async () => (await import('./expiry.ts')).expiry,

@@ -3,18 +3,17 @@ import { type Scenario, type Stage, simulateRun } from '../test/simulation.ts';
 import { type Gdf, openGdf } from '../test/stage/actors/gdf.ts';
 import { backUpAll, collectIncidents, initDefaults, regionOutageAndFailback } from '../test/stage/nights.ts';
 import { selectRows } from './choose-rows.ts';
-import { printFailback, withMove, withTwoCommands } from './seven-caches/failback.ts';
+import { printFailback } from './seven-caches/failback.ts';
 import { printTable, type Row } from './table.ts';
 
 const columns = 100;
 const commands = ['gdf approve --all', 'gdf restore --all'];
 
-/** Measures an outage of a Region with seven caches, and the failback with each procedure. */
+/** Measures an outage of a Region with seven caches, and the failback. */
 export const sevenCaches = async (wanted?: readonly string[]): Promise<void> => {
   const rows = {
     outage: printOutage,
-    move: () => printFailback('gdf move', withMove),
-    'two-commands': () => printFailback('gdf evacuate and gdf restore --fresh', withTwoCommands),
+    move: printFailback,
   };
   for (const [, print] of selectRows(rows, wanted)) await print();
 };

@@ -1,11 +1,11 @@
 import { respondToAllRequests } from '../cli/operate/approve/respond-to-all.ts';
-import { evacuate } from '../cli/operate/evacuate/evacuate.ts';
-import { maxConcurrentMoves } from '../cli/operate/evacuate/move-all.ts';
+import { maxConcurrentMoves } from '../cli/operate/failover/plan-promotion.ts';
 import type { Policy } from '../functions/contract/policy.ts';
 import { recordedDialogue } from '../test/cli/recorded-dialogue.ts';
 import { minute } from '../test/scenarios/moves.ts';
 import { helpPagesOf, limitByQuotas, publicationsIn } from '../test/scenarios/quotas.ts';
 import { type Scenario, type Stage, simulateRun } from '../test/simulation.ts';
+import { expectGdfOutput } from '../test/stage/actors/gdf.ts';
 import { problemsOf } from '../test/stage/verdict.ts';
 import { printTable, type Row } from './table.ts';
 
@@ -44,20 +44,18 @@ export const lostRegion = (automation: Policy['automation']) => async (): Promis
   printTable('An outage of a Region with all its datastores', [row], [note]);
 };
 
-/** Measures a planned evacuation of 39 datastores, from starting the command until it prints its last table. */
-export const evacuation = async (): Promise<void> => {
+/** Measures `gdf move` with 39 datastores, from starting the command until it prints its last table. */
+export const plannedMove = async (): Promise<void> => {
   const { row, writes } = await runScenario({}, async (stage) => {
     const startedAt = stage.now();
-    const dialogue = recordedDialogue();
-    const status = await evacuate(stage.session, { from: stage.primary, names: [] }, dialogue);
-    if (status !== 0) throw new Error(`gdf evacuate exited with ${status}:\n${dialogue.text()}`);
+    await expectGdfOutput(stage, `gdf move --region ${stage.preferred}`, { status: 0, words: /All \d+ caches/ });
     const tookMs = stage.now() - startedAt;
-    const roundsMs = (1 + Math.ceil((count - 1) / maxConcurrentMoves)) * stage.elasticache.delays.promotionVisible;
+    const roundsMs = Math.ceil(count / maxConcurrentMoves) * stage.elasticache.delays.promotionVisible;
     return { 'took s': seconds(tookMs), 'promotions s': seconds(roundsMs), ratio: (tookMs / roundsMs).toFixed(2) };
   });
   const rows = [{ ...row, 'writes acknowledged': writes.acknowledged, 'writes lost': writes.lost }];
-  printTable('A planned evacuation', rows, [
-    `${note} "promotions" is the time that ElastiCache itself takes for nine rounds.`,
+  printTable('A planned move', rows, [
+    `${note} "promotions" is the time that ElastiCache itself takes for eight rounds.`,
   ]);
 };
 

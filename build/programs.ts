@@ -31,6 +31,16 @@ const bundledThreads: Plugin = {
   },
 };
 
+/** jiti loads its compiler on demand, with a call that esbuild cannot follow. */
+const bundledCompiler: Plugin = {
+  name: 'bundled-compiler',
+  setup: ({ onLoad }) => {
+    onLoad({ filter: /[\\/]jiti\.mjs$/ }, async ({ path: file }) => ({
+      contents: (await readFile(file, 'utf8')).replace('createRequire(import.meta.url)(', 'require('),
+    }));
+  },
+};
+
 /**
  * Bundles the programs, mirroring the source folders. Shared and lazily loaded code goes into `chunks/`. The code
  * locates files by relative path, so that folder must be at the same depth as `cli/` and `sandbox/`.
@@ -54,5 +64,6 @@ export const bundlePrograms = (outdir: string): Promise<Metafile> =>
       replaceModule('assembly', 'packaged-assembly'),
       replaceModule('load-cdk', 'packaged-cdk'),
       bundledThreads,
+      bundledCompiler,
     ],
   });

@@ -1,7 +1,5 @@
 #!/usr/bin/env node
 import nodeModule from 'node:module';
-import { homedir } from 'node:os';
-import { isAbsolute, join } from 'node:path';
 import { CommanderError } from '@commander-js/extra-typings';
 import {
   hideUnknownValue,
@@ -10,7 +8,7 @@ import {
   withCommandFirst,
 } from './commands/arguments.ts';
 import { commands, program } from './commands/program.ts';
-import { isCheckout } from './output/programs.ts';
+import { cacheFolder } from './config/cache-folder.ts';
 import { terminal } from './output/terminal.ts';
 import { splitLines } from './output/text.ts';
 import { UsageError } from './output/usage-error.ts';
@@ -19,11 +17,9 @@ const args = withCommandFirst(process.argv.slice(2), commands);
 const printError = (message: string): void =>
   terminal.printMessage(...splitLines(`gdf: ${sanitiseEchoedArguments(message, args)}`));
 
-// The commands are imported later, and compiling them is a large part of gdf's CPU time. Node's default folder is in
-// the temporary folder, which all users of the machine share. Node has this cache since 22.8, and ignores its failures.
-// With a relative path, gdf would run whatever code the working folder's cache contains.
-const cacheHome = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
-if (!isCheckout && isAbsolute(cacheHome)) nodeModule.enableCompileCache?.(join(cacheHome, 'gdf'));
+// The commands are imported later, and compiling them is a large part of gdf's CPU time. Node has this cache since 22.8,
+// and ignores its failures.
+if (cacheFolder) nodeModule.enableCompileCache?.(cacheFolder);
 // Node and SDK warnings are meant for developers, not for the on-call engineer.
 process.removeAllListeners('warning');
 // EPIPE means that a reader such as `head` has closed the pipe. Node ignores SIGPIPE, so gdf exits with that signal's

@@ -33,7 +33,7 @@ const conventions = `**[The configuration](configuration.md)** is \`failover.con
 \`AmazonElastiCacheReadOnlyAccess\` and \`AmazonRoute53ReadOnlyAccess\`. It uses \`lambda:ListFunctions\` and \`lambda:GetFunction\` to read existing deployments, \`kms:DescribeKey\` to find the replica of a multi-Region key, and \`ec2:DescribeSubnets\` to find the VPC of a serverless cache. It uses \`ec2:DescribeSubnets\` and \`ec2:DescribeSecurityGroups\` to check the security groups. To find your services, it needs \`ecs:ListClusters\`,
 \`ecs:ListServices\`, \`ecs:DescribeServices\` and \`ecs:DescribeTaskDefinition\`. If any of these permissions is missing, it prints a warning and still writes the file.
 
-**Startup:** on Node 22.8 and later, the installed gdf keeps its compiled code in \`~/.cache/gdf\`, or under \`XDG_CACHE_HOME\`. You can delete that folder at any time. \`NODE_DISABLE_COMPILE_CACHE=1\` turns this off.
+**Startup:** the installed gdf keeps your compiled configuration in \`~/.cache/gdf\`, or under \`XDG_CACHE_HOME\`. On Node 22.8 and later, it also keeps its own compiled code there, unless you set \`NODE_DISABLE_COMPILE_CACHE=1\`. You can delete that folder at any time.
 
 **Completion:** \`source <(gdf complete zsh)\` or \`source <(gdf complete bash)\`.
 

@@ -14,29 +14,17 @@ interface Move {
   readonly stopsWriters?: true;
 }
 
-/** The commands that move all caches. */
-export type Procedure = (move: Move) => readonly string[];
-
-export const withMove: Procedure = ({ to, stopsWriters }) => [
-  `gdf move --region ${to} ${stopsWriters ? '--writers-stopped' : '--keep-writing'}`,
-];
-
-export const withTwoCommands: Procedure = ({ from, to }) => [
-  `gdf evacuate ${from}`,
-  `gdf restore --all --fresh --region ${to}`,
-];
-
 type Figures = Readonly<Record<string, number>>;
 
 /** Measures what one service with three datastores and four backed-up caches loses when they all move. */
-export const printFailback = async (title: string, procedure: Procedure): Promise<void> => {
+export const printFailback = async (): Promise<void> => {
   const runs: Figures[] = [];
-  for (const seed of seeds) runs.push(await simulate(seed, procedure));
+  for (const seed of seeds) runs.push(await simulate(seed));
   const rows = Object.keys(runs[0] ?? {}).map((what) => {
     const values = runs.map((figures) => Number(figures[what]));
     return { what, median: median(values), min: Math.min(...values), max: Math.max(...values) };
   });
-  printTable(`Moving the seven caches of one service with ${title}`, rows, [
+  printTable('Moving the seven caches of one service with gdf move', rows, [
     `${seeds.length} simulated runs, without peering. The application works while a task in any Region can write to all its caches.`,
   ]);
 };
@@ -45,14 +33,13 @@ interface Scene {
   readonly stage: Stage;
   readonly gdf: Gdf['run'];
   readonly application: Application;
-  readonly procedure: Procedure;
 }
 
-const simulate = async (seed: number, procedure: Procedure): Promise<Figures> => {
+const simulate = async (seed: number): Promise<Figures> => {
   let figures: Figures = {};
   const play = async (stage: Stage): Promise<void> => {
     const { run, close } = openGdf(stage);
-    figures = await playMoves({ stage, gdf: run, application: new Application(stage), procedure }).finally(close);
+    figures = await playMoves({ stage, gdf: run, application: new Application(stage) }).finally(close);
   };
   const pace = { writeEveryMs: minuteMs, lookEveryMs: minuteMs };
   const scenario = { name: 'failback', about: '', ...initDefaults, shape: 'large-application', pace, play } as const;
@@ -63,7 +50,7 @@ const simulate = async (seed: number, procedure: Procedure): Promise<Figures> =>
 
 /** A failback and its clean-up, an exercise that leaves with a slow restore and returns with stopped writers, and a split. */
 const playMoves = async (scene: Scene): Promise<Figures> => {
-  const { stage, gdf, application, procedure } = scene;
+  const { stage, gdf, application } = scene;
   const { primary: home, preferred: away } = stage;
   await recoverFromOutage(scene);
   application.start({ everyMs: 10_000 });
@@ -76,14 +63,14 @@ const playMoves = async (scene: Scene): Promise<Figures> => {
     'failback: the application works nowhere, s': failback.downSeconds,
     'failback: restarts in the target Region': failback.restarts,
     'failback: until the last command ends, s': failback.seconds,
-    'failback: commands until gdf ready passes': procedure({ from: away, to: home }).length + cleanupCommands,
+    'failback: commands until gdf ready passes': 1 + cleanupCommands,
     'one slow restore: the application works nowhere, s': slow.downSeconds,
     'one slow restore: restarts in the target Region': slow.restarts,
     'one slow restore: until the last command ends, s': slow.seconds,
     'all three moves: writes lost in datastores': sum([failback, slow, stopped].map((each) => each.lostInDatastores)),
     'all three moves: incidents for a split': sum([failback, slow, stopped].map((each) => each.splitIncidents)),
     'stopped writers: writes lost in any cache': stopped.lost,
-    'stopped writers: until they start again, s': stopped.stoppedSeconds,
+    'stopped writers: until they start again, s': stopped.seconds,
     'from a split to its incident, s': await measureSplit(scene),
   };
 };
@@ -107,11 +94,10 @@ const recoverFromOutage = async ({ stage, gdf }: Scene): Promise<void> => {
 const ROLLOUT_MS = 5 * minuteMs;
 
 const measureMove = async (scene: Scene, move: Move) => {
-  const { stage, gdf, application, procedure } = scene;
+  const { stage, gdf, application } = scene;
   // The seed decides how the move falls between the scheduled checks.
   await stage.advance(Math.floor(stage.random() * minuteMs));
   const from = stage.now();
-  const toSeconds = (): number => Math.round((stage.now() - from) / 1000);
   const isIn =
     (region: string) =>
     ({ name, tag }: TaskWrite) =>
@@ -119,15 +105,11 @@ const measureMove = async (scene: Scene, move: Move) => {
   // The recent writes count too, unless the old tasks of an earlier move have already lost them.
   const earlier = application.writes.filter(({ at }) => at > from - 2 * minuteMs).filter(isIn(move.from));
   const stopSampling = sampleDowntime(scene);
-  const times = { seconds: 0, stoppedSeconds: 0 };
+  let seconds = 0;
   const incidents = await collectIncidents(stage, async () => {
     application.isWriting = !move.stopsWriters;
-    for (const line of procedure(move)) await succeed(gdf, line);
-    times.seconds = toSeconds();
-    // Only `gdf move` waits for the old tasks.
-    while (move.stopsWriters && procedure !== withMove && (await gdf('gdf status')).status !== 0)
-      await stage.advance(10_000);
-    times.stoppedSeconds = toSeconds();
+    await succeed(gdf, `gdf move --region ${move.to} ${move.stopsWriters ? '--writers-stopped' : '--keep-writing'}`);
+    seconds = Math.round((stage.now() - from) / 1000);
     application.isWriting = true;
     await stage.advance(ROLLOUT_MS);
   });
@@ -135,7 +117,7 @@ const measureMove = async (scene: Scene, move: Move) => {
   const writes = [...earlier, ...application.writes.filter(({ at }) => at > from)];
   const lost = writes.filter((write) => !isIn(move.to)(write));
   return {
-    ...times,
+    seconds,
     downSeconds: stopSampling(),
     restarts: stage.ecs.restarts(move.to).filter((at) => at >= from).length,
     lost: lost.length,

@@ -4,7 +4,7 @@ import { command, createDryRunOption, createReasonOption, createYesOption } from
 export const restore = command('restore', {
   summary: 'restore caches from backups, or test a restore',
   description:
-    'Restores caches that are listed under `backups` in the configuration. A dry run first shows the backup, its age, and anything that is missing. After you type the cache name to confirm, gdf restores the cache and moves its clients. All writes since the backup are lost. If the old cluster still accepts writes, or in an isolated network, gdf only creates the cluster. It then prints the command that moves the clients, and exits with status 1.\n\nIf keys are only missing, as after a flush, use gdf load. For damaged values, roll back with --backup.\n\nWith --empty, gdf creates an empty cluster with the same settings. Use this option if old data must not come back, such as completed jobs in a queue or revoked sessions.\n\nWith --fresh, gdf gives a cache that still has its data new nodes. It takes a backup, restores it, and moves the clients. Stop all writers first, because writes after the snapshot are lost. To change Regions, use gdf move.\n\nWith --existing, gdf moves the clients to an existing cluster without restoring a backup, after showing the number of keys in each cluster. With --test, it restores to a temporary cluster, without moving clients or prompting.\n\nWith several names or --all, gdf shows one table, prompts once, and processes the caches in parallel. If a cache has a problem, it is skipped and the exit status is 1. If you press Ctrl-C, gdf prints how to resume.',
+    'Restores caches that are listed under `backups` in the configuration. A dry run first shows the backup, its age, and anything that is missing. After you type the cache name to confirm, gdf restores the cache and moves its clients. All writes since the backup are lost. If the old cluster still accepts writes, or in an isolated network, gdf only creates the cluster. It then prints the command that moves the clients, and exits with status 1.\n\nIf keys are only missing, as after a flush, use gdf load. For damaged values, roll back with --backup.\n\nWith --empty, gdf creates an empty cluster with the same settings. Use this option if old data must not come back, such as completed jobs in a queue or revoked sessions.\n\nWith --fresh, gdf gives one cache that still has its data new nodes. It takes a backup, restores it, and moves the clients. Stop all writers first, because writes after the snapshot are lost. To change Regions, or for several caches, use gdf move.\n\nWith --existing, gdf moves the clients to an existing cluster without restoring a backup, after showing the number of keys in each cluster. With --test, it restores to a temporary cluster, without moving clients or prompting.\n\nWith several names or --all, gdf shows one table, prompts once, and processes the caches in parallel. If a cache has a problem, it is skipped and the exit status is 1. If you press Ctrl-C, gdf prints how to resume.',
   task: 'backups.md#restore-a-cache',
   examples: [
     'gdf restore --all',
@@ -18,7 +18,7 @@ export const restore = command('restore', {
   ],
 })
   .argument('[caches...]', 'optional if there is only one')
-  .option('--all', 'all caches with a detected outage; with --fresh or --test, all healthy caches')
+  .option('--all', 'all caches with a detected outage; with --test, all healthy caches')
   .option(
     '--region <region>',
     'the target Region (default: the Region that clients use, if it is reachable and has a spare or the other network is isolated, and otherwise the other Region; for --test, and for --fresh or --existing without a spare, the Region that is not the home Region)',
@@ -67,8 +67,8 @@ export const restore = command('restore', {
     const request = { backup, empty, clusterId, nodeType, existing, accept, keepClients, test, reason, requestedBy };
     const options = { ...rest, request };
     if (options.all || names.length > 1) {
-      const { restoreBatch } = await import('../operate/restore-batch/restore-batch.ts');
-      process.exitCode = await restoreBatch({ ...options, names });
+      const { rejectFreshBatch, restoreBatch } = await import('../operate/restore-batch/restore-batch.ts');
+      process.exitCode = await (options.fresh ? rejectFreshBatch : restoreBatch)({ ...options, names });
       return;
     }
     const run = options.fresh

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import nodeModule from 'node:module';
-import { basename, extname, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { createRequire } from 'node:module';
+import { basename, extname, join, resolve } from 'node:path';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import type { ParseError } from 'jsonc-parser';
 import type { Config, ConfigInput } from '../../functions/contract/config.ts';
 import { limitLines } from '../../functions/contract/config-problem.ts';
@@ -11,6 +11,7 @@ import { truncateLine } from '../../functions/contract/sanitise-line.ts';
 import { gdf } from '../output/programs.ts';
 import { terminal } from '../output/terminal.ts';
 import { UsageError } from '../output/usage-error.ts';
+import { cacheFolder } from './cache-folder.ts';
 
 const extensions = ['ts', 'mts', 'js', 'mjs', 'json'];
 
@@ -134,73 +135,57 @@ const loadConfigInput = async (file: string, onDuplicateKey: DuplicateKeyHandler
   const isJson = /^\.jsonc?$/i.test(extension);
   if (!isJson && !/^\.[cm]?[jt]s$/i.test(extension))
     throw new UsageError(`${file}: expected a TypeScript, JavaScript or JSON file, such as ${getConfigFileName()}`);
-  // Node chooses a module's loader by the exact extension.
+  // jiti recognises TypeScript by the exact extension.
   if (!isJson && extension !== extension.toLowerCase())
     throw new UsageError(`${file}: expected the extension in lower case: ${extension.toLowerCase()}`);
   const text = readText(file);
   const { findDuplicateKeys } = await import('./duplicate-keys.ts');
   for (const line of limitLines(findDuplicateKeys(text, { isJson }), 'duplicate keys'))
     onDuplicateKey(truncateLine(line, 2000), file);
-  if (isJson) return parseJson(file, text);
-  const { default: input } = await importModule(file);
-  if (input === undefined) throw new UnusableConfig(file, ['expected `export default defineConfig({ … })`']);
-  return input;
+  return isJson ? parseJson(file, text) : evaluateModule(file, text);
 };
 
 /** 39 datastores take about 65 kB. Validating a much larger file would make gdf appear to hang for minutes. */
 const maxMegabytes = 2;
 
-/** Reads a text file, handling the byte order marks that Windows writes. */
+/** Reads UTF-8, or the UTF-16 with a byte order mark that Windows PowerShell writes. */
 const readText = (file: string): string => {
   const { size } = statSync(file);
   if (size > maxMegabytes * 1e6)
     throw new UsageError(`${file}: expected a configuration of at most ${maxMegabytes} MB, got ${size} bytes`);
-  const bytes = readFileSync(file);
-  return new TextDecoder({ fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)]).decode(bytes);
+  const text = legacyHookDecode(readFileSync(file));
+  if (text.includes('\0')) throw new UsageError(`${file}: unsupported encoding: save the file as UTF-8`);
+  return text;
 };
 
-interface Module {
-  readonly default?: unknown;
-}
+const packageName = 'global-datastore-failover';
 
-/**
- * Tries Node's own loader first, because it is the fastest. jiti handles everything else: TypeScript before Node 22.18,
- * `import` in a CommonJS package, and imports without an extension. jiti also reports the line of a syntax error.
- */
-const importModule = async (file: string): Promise<Module> => {
-  try {
-    return await importWithOwnDefineConfig(pathToFileURL(file).href);
-  } catch (error) {
-    if (isInvalidConfig(error)) throw error;
-    const { createJiti } = await import('jiti/static');
-    // Disable `fsCache`, which would store code in a temporary folder that all users of the machine share.
-    const options = { fsCache: false, moduleCache: false, interopDefault: false };
-    return createJiti(file, options)
-      .import<Module>(file)
-      .catch((failure) => {
-        if (Object(failure).code !== 'MODULE_NOT_FOUND') throw failure;
-        // The file that gdf init generates must also load where this package or the CDK is not installed.
-        const virtualModules = { 'global-datastore-failover': { defineConfig } };
-        return createJiti(file, { ...options, virtualModules }).import<Module>(file);
-      });
-  }
-};
-
-/**
- * Gives the file gdf's own `defineConfig`, because loading the package and the CDK would slow down every command. If the
- * file needs any other export, the import fails, and jiti loads the real package.
- */
-const importWithOwnDefineConfig = (url: string): Promise<Module> => {
-  Object.assign(globalThis, { gdfDefineConfig: defineConfig });
-  // Node has these hooks since 22.15.
-  const hooks = nodeModule.registerHooks?.({
-    resolve: (specifier, context, nextResolve) =>
-      specifier === 'global-datastore-failover' && context.parentURL === url
-        ? { url: 'data:text/javascript,export const defineConfig = gdfDefineConfig', shortCircuit: true }
-        : nextResolve(specifier, context),
+/** Runs TypeScript or JavaScript, as an ES module or as CommonJS, and returns its default export. */
+const evaluateModule = async (file: string, text: string): Promise<unknown> => {
+  const { createJiti } = await import('jiti');
+  const jiti = createJiti(file, {
+    // While the file is unchanged, jiti then does not load its compiler.
+    fsCache: cacheFolder ? join(cacheFolder, 'config') : false,
+    moduleCache: false,
+    interopDefault: false,
+    virtualModules: { [packageName]: createLazyPackage(file) },
   });
-  return import(url).finally(() => hooks?.deregister());
+  const exported = Object(await jiti.evalModule(text, { filename: file, async: true, forceTranspile: true }));
+  const input = exported.__esModule || Object.keys(exported).length === 0 ? exported.default : exported;
+  if (input === undefined) throw new UnusableConfig(file, ['expected `export default defineConfig({ … })`']);
+  return input;
 };
+
+/**
+ * Gives the file gdf's own `defineConfig`, and loads the package only for its other exports. The package needs the CDK,
+ * which is slow to load and may not be installed.
+ */
+const createLazyPackage = (file: string): object =>
+  new Proxy(
+    { defineConfig, __esModule: true },
+    // The import itself reads `then`, to see whether this is a promise.
+    { get: (own, name) => Reflect.get(name in own || name === 'then' ? own : createRequire(file)(packageName), name) },
+  );
 
 /** Accepts comments and trailing commas. */
 const parseJson = async (file: string, text: string): Promise<unknown> => {

@@ -22,11 +22,10 @@ test.each<[boolean, string, intent: object, report?: object]>([
 });
 
 test.each([
-  [west, answered(undefined), /Scheduled game days move these datastores into us-west-2: sessions/],
   [east, answered(undefined), /^$/],
   [east, dark, /Could not determine whether a game day will move the primary to us-east-1/],
-])('gdf evacuate %s, with a schedule and the game day %j, prints %s', (from, running, words) => {
+])('gdf evacuate %s, with the game day %j, prints %s', (from, running, words) => {
   const session = { target: (region) => ({ region }) } as Session;
-  const days = [{ name: 'sessions', standby: west, isScheduled: true, running }];
+  const days = [{ name: 'sessions', standby: west, running }];
   expect(formatGameDayImpact(session, { from, names: [] }, days).join('')).toMatch(words);
 });

@@ -19,8 +19,6 @@ const restored = (ms: number, unread: readonly string[] = []): CacheState => {
   return { deployment, name: 'catalog', cache: catalog, sourceDatastore: undefined, regions, stopped: undefined, now };
 };
 const old = restored(5 * hourMs);
-const atItsHome = { ...old, cache: { ...catalog, home: away } };
-const goHome = { fresh: true, region: home } as const;
 
 test.each<[string, Partial<Batch>, CacheState, string]>([
   ['a recent restore counts as done', {}, restored(minuteMs), 'unchanged'],
@@ -33,15 +31,6 @@ test.each<[string, Partial<Batch>, CacheState, string]>([
     { request: { test: true } },
     { ...old, sourceDatastore: 'sessions' },
     'dryRun',
-  ],
-  ['a cache fails back', goHome, old, 'dryRun'],
-  ['a cache stays in its home Region when others fail back', goHome, atItsHome, 'unchanged'],
-  ['a named cache leaves its home Region', { ...goHome, all: undefined }, atItsHome, 'dryRun'],
-  [
-    'a single Region is not enough to show that a cache has moved',
-    { fresh: true, region: away },
-    restored(0, [home]),
-    'skipped',
   ],
 ])('with several caches, %s', (_, options, state, expected) => {
   const batch: Batch = { all: true, names: [], request: {}, output: 'text', ...options };

@@ -1,13 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { buildApprovalList, formatApprovalList } from '../../cli/operate/approve/approval-list.ts';
 import type { PendingApproval } from '../../cli/operate/approve/pending-approvals.ts';
-import {
-  type DatastoreState,
-  findBlockingRun,
-  selectDatastoresToMove,
-} from '../../cli/operate/evacuate/datastore-state.ts';
 import type { FinalState } from '../../cli/operate/evacuate/final-state.ts';
-import { switchOverInBatches } from '../../cli/operate/evacuate/move-all.ts';
 import { formatSuggestedCommands } from '../../cli/operate/evacuate/plan-lines.ts';
 import type { Plan } from '../../cli/operate/evacuate/plan-move.ts';
 import {
@@ -16,7 +10,9 @@ import {
   validateEvacuationRequest,
 } from '../../cli/operate/evacuate/request.ts';
 import { formatEvacuationResult } from '../../cli/operate/evacuate/result-lines.ts';
-import type { EvacuationRunResult } from '../../cli/operate/evacuate/run-result.ts';
+import { findBlockingRun, selectDatastoresToMove } from '../../cli/operate/evacuate/select.ts';
+import type { DatastoreState } from '../../cli/operate/failover/datastore-state.ts';
+import { buildSwitchoverInput } from '../../cli/operate/move/switch-over.ts';
 import { type Line, renderLine } from '../../cli/output/text.ts';
 import type { ActiveRun } from '../../cli/runs/active-run.ts';
 import config from '../../failover.config.ts';
@@ -26,39 +22,8 @@ import { assessmentOf, confirmation } from '../support/evidence.ts';
 const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLine(line, false)).join('\n');
 
 const [east, west, third] = ['us-east-1', 'us-west-2', 'eu-central-1'];
-const order: EvacuationRequest = { from: east, names: [] };
-
-const ended = (outcome: string, degraded: string[] = []) =>
-  ({ kind: 'ended', outcome: { outcome, degraded } }) as EvacuationRunResult;
-
-/** Simulates eight switchovers that take one round each. Returns the ones that ran concurrently in each round. */
-const simulateRounds = async (endings: Readonly<Record<string, EvacuationRunResult>>, atWork = '') => {
-  const rounds: string[] = [];
-  const running = new Map<string, (ending: EvacuationRunResult) => void>();
-  const done = switchOverInBatches(
-    { inProgress: [...atWork], waiting: [...'abcdefgh'] },
-    (name) => new Promise((resolve) => running.set(name, resolve)),
-  );
-  for (await new Promise(setImmediate); running.size > 0; await new Promise(setImmediate)) {
-    rounds.push([...running.keys()].join(''));
-    for (const [name, end] of running) end(endings[name] ?? ended('lossless'));
-    running.clear();
-  }
-  await done;
-  return rounds.join(' ');
-};
-
-test.each<[what: string, endings: Record<string, EvacuationRunResult>, atWork: string, rounds: string]>([
-  ['all are lossless', {}, '', 'a bcdef gh'],
-  ['the first is lossy', { a: ended('lossy') }, '', 'a'],
-  ['the first is degraded', { a: ended('lossless', ['the DNS record was not changed']) }, '', 'a'],
-  ['the second is held', { b: ended('held') }, '', 'a bcdef'],
-  ['gdf lost track of the first', { a: { kind: 'unknown', failure: 'expired' } }, '', 'a'],
-  ['two are already running', {}, 'xy', 'xy a bcdef gh'],
-  ['one that is already running ends as lossy', { y: ended('lossy') }, 'xy', 'xy'],
-])('a planned evacuation runs in the right rounds if %s', async (_, endings, atWork, rounds) => {
-  expect(await simulateRounds(endings, atWork)).toBe(rounds);
-});
+const order: EvacuationRequest = { from: east, names: [], failover: true };
+const session = { config, flags: '', awsFlags: '' };
 
 const standing = (name: string, primaries: readonly string[], runs: readonly Partial<ActiveRun>[] = []) => {
   const seeing = (region: string) => ({ outcome: 'answered', value: { members: [{ region, role: 'PRIMARY' }] } });
@@ -99,44 +64,32 @@ test.each<[Partial<EvacuationRequest>, string]>([
   [{ from: 'us-east1' }, 'did you mean us-east-1?'],
   [{ region: east }, 'us-east-1 is the Region being evacuated'],
   [{ names: ['sesions'] }, 'did you mean sessions?'],
-  [{ override: ['NotPersistent'] }, '--override requires --failover'],
-  [{ failover: true, allowStaleDns: true }, '--allow-stale-dns applies only to switchovers'],
-  [{ failover: true, override: ['NotPersistant'] }, 'did you mean NotPersistent?'],
-  [{ failover: true, override: ['DataUnknown'] }, '--by is required'],
+  [{ failover: undefined }, 'gdf move --region us-west-2 --dry-run'],
+  [
+    { failover: undefined, from: west, names: ['sessions'], by: 'ada' },
+    'gdf move sessions --region us-east-1 --by ada --dry-run',
+  ],
+  [{ override: ['NotPersistant'] }, 'did you mean NotPersistent?'],
+  [{ override: ['DataUnknown'] }, '--by is required'],
 ])('the request %j is rejected before anything starts: %s', (wrong, message) => {
-  expect(() => validateEvacuationRequest(config, { ...order, ...wrong })).toThrow(message);
+  expect(() => validateEvacuationRequest(session, { ...order, ...wrong })).toThrow(message);
 });
 
-test.each([order, { ...order, failover: true as const }])(
-  'every run expects the primary to be in the Region being evacuated',
-  (each) => {
-    expect(FailoverRequest.parse(buildEvacuationInput(each, 'sessions'))).toMatchObject({
-      expectedPrimary: east,
-      override: [],
-    });
-  },
-);
+test.each([
+  buildEvacuationInput(order, 'sessions'),
+  buildSwitchoverInput({ names: [], region: west, output: 'text' }, { name: 'sessions', from: east }),
+])('every run expects the primary to be in the Region that it leaves', (input) => {
+  expect(FailoverRequest.parse(input)).toMatchObject({ expectedPrimary: east, override: [] });
+});
 
 test('a suggested override lists only the guards that blocked each datastore', () => {
   const held = (name: string, against: Guard[]) => ({ name, step: 'hold', against }) as unknown as Plan;
   const plans = [held('a', ['NotPersistent']), held('b', ['DataUnknown']), held('c', ['NotPersistent'])];
-  const commands = formatSuggestedCommands(plans, { ...order, failover: true }, ' --sandbox').filter((line) =>
-    line.startsWith(' '),
-  );
+  const commands = formatSuggestedCommands(plans, order, ' --sandbox').filter((line) => line.startsWith(' '));
   expect(commands.map((line) => line.replace(/.* evacuate /, ''))).toEqual([
     "us-east-1 a c --failover --override NotPersistent --reason 'YOUR REASON' --sandbox",
     "us-east-1 b --failover --override DataUnknown --reason 'YOUR REASON' --by 'YOUR NAME' --sandbox",
   ]);
-});
-
-test('the command for moving without DNS omits datastores that are blocked for another reason', () => {
-  const plans = [
-    { name: 'a', step: 'hold', objections: [], staleDns: 'Route 53 is down' },
-    { name: 'b', step: 'hold', objections: [] },
-    { name: 'c', step: 'start' },
-  ] as unknown as Plan[];
-  expect(formatSuggestedCommands(plans, order, '').join('\n')).toMatch(/evacuate us-east-1 a c --allow-stale-dns\n/);
-  expect(formatSuggestedCommands(plans.slice(1), order, '').join()).not.toContain('--allow-stale-dns');
 });
 
 test("approve --all skips a separation, a choice between Regions, the approver's own run, and a live primary", () => {
@@ -192,7 +145,7 @@ test.each([undefined, 'unserved'] as const)(
   (byRecord) => {
     const state = { name: 'a', primaries: [west], hasLeft: true, byParameter: 'served', byRecord, isRestarting: true };
     const finalStates = [{ ...state, clients: { state: byRecord ?? 'served', line: '' } } as FinalState];
-    const text = textOf(formatEvacuationResult({ finalStates, results: new Map() }, { from: east, names: [] }, ''));
+    const text = textOf(formatEvacuationResult({ finalStates, results: new Map() }, order, session));
     expect(text).toContain('waiting for ECS services');
     expect(text).not.toContain('can write');
   },

@@ -11,7 +11,7 @@ export interface ActTools {
   readonly gdf: (line: string) => Promise<Command>;
   /** Starts a planned restore, and performs the follow-up steps that gdf prints. */
   readonly carryOut: (line: string) => void;
-  readonly allCaches: Pick<AllCaches, 'run' | 'interruptNext'>;
+  readonly allCaches: Pick<AllCaches, 'run' | 'moveEach' | 'interruptNext'>;
   readonly mover: Mover;
   /** Records that an act has taken effect, so that no run is expected to work until the returned function is called. */
   readonly hinder: (what: string) => () => void;

@@ -8,7 +8,7 @@ import { offersToGdf, restorableIn } from './readings/offers.ts';
 import { isQuietAlarm, listedIn } from './readings/pages.ts';
 import { wrapOutput } from './readings/reading.ts';
 import { restoresIn } from './readings/words.ts';
-import type { Recording } from './record.ts';
+import { clusterNamed, type Recording } from './record.ts';
 import { extractShare, hasOwnRun } from './share.ts';
 import { MINUTE_MS, type SeenPage, type Story, snapshotEveryMs, type Task } from './story.ts';
 
@@ -41,15 +41,28 @@ export class AllCaches {
       commands.push({ ...extractShare(ran, { name, config, endedAt: now() }), line, at });
   }
 
-  /**
-   * Runs a multi-cache restore that no page offered. If gdf finds unfinished moves, the operator finishes them as
-   * instructed.
-   */
+  /** Runs a multi-cache restore that no page offered. */
   async run(line: string): Promise<void> {
-    const cutover = restoresIn(wrapOutput(await this.#restore(line))).find((each) => each.includes('--existing'));
-    if (!cutover || !line.includes('--fresh')) return;
-    await this.#stage.advance(6 * MINUTE_MS);
-    await this.#restore(cutover);
+    await this.#restore(line);
+  }
+
+  /**
+   * Moves the backed-up caches with one command each, and leaves the datastores behind. Ctrl-C ends all the commands. If
+   * gdf finds an unfinished move, the operator finishes it as instructed.
+   */
+  async moveEach(region: string): Promise<void> {
+    const [stage, ctrlC] = [this.#stage, this.#takeCtrlC()];
+    const isElsewhere = ({ name, isCache, isCopy, looks }: Story): boolean =>
+      isCache && !isCopy && clusterNamed(stage.of(name), looks.at(-1)?.cluster)?.region !== region;
+    const move = async ({ name }: Story, index: number): Promise<void> => {
+      await stage.advance(index * 5_000);
+      const ran = await this.#restore(`gdf restore ${name} --fresh --region ${region}`, { ctrlC });
+      const cutover = restoresIn(wrapOutput(ran)).find((each) => each.includes('--existing'));
+      if (!cutover || ran.status !== 1) return;
+      await stage.advance(6 * MINUTE_MS);
+      await this.#restore(cutover);
+    };
+    await Promise.all(this.#stories.filter(isElsewhere).map(move));
   }
 
   /**
@@ -92,17 +105,25 @@ export class AllCaches {
       this.#stories[0]?.events.push({ at: this.#stage.now(), what, by: 'reader' });
       this.#following.set(
         page.at,
-        this.#restore(line, page).finally(() => this.#following.delete(page.at)),
+        this.#restore(line, { page }).finally(() => this.#following.delete(page.at)),
       );
     }
     return this.#following.get(page.at);
   }
 
-  /** Returns the output of the last attempt. */
-  async #restore(line: string, page?: SeenPage): Promise<GdfOutput> {
-    const stage = this.#stage;
-    const { isDue, againAfterMs } = { ...this.#ctrlC };
+  #takeCtrlC(): CtrlC | undefined {
+    const ctrlC = this.#ctrlC;
     this.#ctrlC = undefined;
+    return ctrlC;
+  }
+
+  /** Returns the output of the last attempt. */
+  async #restore(
+    line: string,
+    { page, ctrlC = this.#takeCtrlC() }: { page?: SeenPage | undefined; ctrlC?: CtrlC | undefined } = {},
+  ): Promise<GdfOutput> {
+    const stage = this.#stage;
+    const { isDue, againAfterMs } = { ...ctrlC };
     const keyboard = new AbortController();
     const unfollow = stage.history.follow((entry) => {
       if (isDue?.(entry)) stage.after(Math.floor(stage.random() * 500), () => keyboard.abort());
@@ -113,7 +134,7 @@ export class AllCaches {
     const ran = await answer;
     if (ran.status !== INTERRUPTED || againAfterMs === undefined) return ran;
     await stage.advance(againAfterMs);
-    return this.#restore(line, page);
+    return this.#restore(line, { page });
   }
 }
 
@@ -139,12 +160,16 @@ const keepShare = async (
     stage.see.executions().filter((run) => run.arn.includes(`restore:${name}-gdf-`) && !isGdfDryRun(run.name));
   const earlier = restores().length;
   const task: Task = { line, at, until: Infinity, isDone: false };
-  if (line.includes('--fresh')) story.tasks.push(task);
+  const isMove = line.includes('--fresh');
+  if (isMove) story.tasks.push(task);
   const ran = await answer;
   task.until = stage.now();
-  const share = extractShare(ran, { name, config: stage.config, endedAt: task.until });
+  // A planned move concerns only this cache, and prints no table.
+  const share = isMove
+    ? { ...ran, ...wrapOutput(ran) }
+    : extractShare(ran, { name, config: stage.config, endedAt: task.until });
   // Any other run was started by someone else.
-  const later = hasOwnRun(share) ? restores().length : earlier;
+  const later = isMove || hasOwnRun(share) ? restores().length : earlier;
   const own = () => restores().slice(earlier, later);
   while (own().some(({ status }) => status === 'RUNNING')) await stage.advance(snapshotEveryMs);
   const endedAt = stage.now();

@@ -255,7 +255,7 @@ test('the caches of a failed Region are restored despite Ctrl-C, and are failed 
   const { findings, stories } = await judgedOnce(lostRegion, caches);
   expect(findings).toEqual([]);
   const restores = stories[0]?.commands.filter(({ line }) => line.startsWith('gdf restore'));
-  expect(restores?.map(({ shared }) => shared?.status)).toEqual([130, 0, 0]);
+  expect(restores?.map(({ shared, status }) => shared?.status ?? status)).toEqual([130, 0, 0]);
   expect(stories.map(({ restored }) => restored.map(({ id }) => id))).toEqual([
     ['catalog-usw2', 'catalog-use1-b'],
     ['legacy-usw2', 'legacy-use1-b'],

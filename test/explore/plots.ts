@@ -95,8 +95,8 @@ export const routineActs: readonly Act[] = [
     routine(4, 'switchover', 'people switch over to @', typed('switchover', '--region @')),
     routine(2, 'acknowledge', 'people acknowledge the last failover', typed('acknowledge')),
     routine(1, 'resume', 'people resume automation', typed('resume')),
-    routine(1, 'evacuate', 'people evacuate to @', ({ see }, region, { gdf }) => {
-      void gdf(`gdf evacuate ${see.writer()} --region ${region}`);
+    routine(1, 'evacuate', 'people move all datastores to @', ({ config }, region, { gdf }) => {
+      void gdf(`gdf move ${Object.keys(config.datastores).join(' ')} --region ${region} --keep-writing`);
     }),
   ),
   ...only(isCache, ...dataActs),

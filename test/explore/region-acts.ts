@@ -50,9 +50,8 @@ export const emptyAll = person(
 export const failBackAll = person(
   1,
   'fail-back-all',
-  'people move all caches home',
-  ({ after, primary }, _, { allCaches }) =>
-    after(0, () => allCaches.run(`gdf restore --all --fresh --region ${primary}`)),
+  'people move each backed-up cache home',
+  ({ after, primary }, _, { allCaches }) => after(0, () => allCaches.moveEach(primary)),
 );
 
 /** These faults can prevent a page from being delivered or recorded. */

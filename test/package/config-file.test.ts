@@ -6,13 +6,7 @@ import { readConfig } from '../../cli/config/load-config.ts';
 import config from '../../failover.config.ts';
 
 const folders = mkdtempSync(path.join(tmpdir(), 'failover-config-'));
-/** Node warns about a file that it cannot load. gdf suppresses those warnings too. */
-const printers = process.listeners('warning');
-process.removeAllListeners('warning');
-afterAll(() => {
-  rmSync(folders, { recursive: true });
-  for (const print of printers) process.on('warning', print);
-});
+afterAll(() => rmSync(folders, { recursive: true }));
 
 /** Returns the result of loading a folder with these files. */
 const read = async (files: Readonly<Record<string, string | Buffer>>, named?: string): Promise<string> => {
@@ -30,11 +24,29 @@ const read = async (files: Readonly<Record<string, string | Buffer>>, named?: st
 
 const json = JSON.stringify(config, undefined, 2);
 const fromWindows = `\ufeff${json.replaceAll('\n', '\r\n')}`;
+const inUtf16 = (text: string): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le');
 
 test.each([
   ['JSON with a comment and a trailing comma', { 'failover.config.json': `// Ours\n${json.replace(/\n}$/, ',}')}` }],
   ['JSON from Notepad', { 'failover.config.json': fromWindows }],
   ['JSON from PowerShell', { 'failover.config.json': Buffer.from(fromWindows, 'utf16le') }],
+  ['TypeScript from PowerShell', { 'failover.config.ts': inUtf16(`export default ${json};`) }],
+  ['TypeScript in big-endian UTF-16', { 'failover.config.ts': inUtf16(`export default ${json};`).swap16() }],
+  ['a comment in Latin-1', { 'failover.config.ts': Buffer.from(`// Zürich\nexport default ${json};`, 'latin1') }],
+  [
+    'CommonJS',
+    { 'failover.config.js': `module.exports = require('global-datastore-failover').defineConfig(${json});` },
+  ],
+  [
+    'a file that uses import.meta, top-level await and a local file that imports the package',
+    {
+      'ours.json': json,
+      'define.mjs': "export { defineConfig } from 'global-datastore-failover';",
+      'failover.config.mts': `import { readFile } from 'node:fs/promises';
+import { defineConfig } from './define.mjs';
+export default defineConfig(JSON.parse(await readFile(new URL('ours.json', import.meta.url), 'utf8')));`,
+    },
+  ],
   [
     'TypeScript as in a cdk init app',
     {
@@ -74,6 +86,9 @@ test.each([
   ['deep.json', '['.repeat(100_000), /^.* cannot be used: its brackets are nested too deeply, .*$/],
   ['large.ts', ' '.repeat(2_000_001), /^.*large\.ts: expected a configuration of at most 2 MB, got 2000001 bytes$/],
   ['a.TS', 'export default {};', /^.*a\.TS: expected the extension in lower case: \.ts$/],
+  ['a.ts', Buffer.from('export default {};', 'utf16le'), /^.*a\.ts: unsupported encoding: save the file as UTF-8$/],
+  ['a.ts', 'export const config = {};', /^.*a\.ts: expected `export default .*$/],
+  ['a.js', 'const config = {};', /^.*a\.js: expected `export default .*$/],
   ['a.yaml', 'account: 1', /^.*a\.yaml: expected a TypeScript, JavaScript or JSON file, .*$/],
 ])('an error in %s produces one line with its location', async (name, text, line) => {
   expect(await read({ [name]: text }, name)).toMatch(line);

@@ -35,7 +35,10 @@ export const activity: readonly Scenario[] = [
     shape: 'game-days',
     play: async (stage) => {
       await stage.people.start(away, { soak: 60, requestedBy: 'schedule' }, { workflow: 'game-day' });
-      await expectGdfOutput(stage, `gdf evacuate ${away}`, { status: 1, words: /to us-west-2, then to us-east-1/ });
+      await expectGdfOutput(stage, `gdf move --region ${home}`, {
+        status: 1,
+        words: /to us-west-2, then to us-east-1/,
+      });
       await pauseTooLate(stage);
       await expectGdfOutput(stage, 'gdf resume sessions', { status: 0, words: /deleted the switch/ });
       await untilPublished(stage, away);
@@ -45,12 +48,15 @@ export const activity: readonly Scenario[] = [
         status: 0,
         words: /cannot move the primary to us-east-1/,
       });
-      for (const flag of ['', '--failover'])
-        await expectGdfOutput(stage, `gdf evacuate ${home} ${flag}`, {
-          status: 1,
-          words: /game day is running.*stop-execution/s,
-        });
-      await expectGdfOutput(stage, `gdf evacuate ${away}`, { status: 0, words: /the game day will not pass/ });
+      await expectGdfOutput(stage, `gdf move --region ${away}`, { status: 1, words: /game day is running/ });
+      await expectGdfOutput(stage, `gdf evacuate ${home} --failover`, {
+        status: 1,
+        words: /game day is running.*stop-execution/s,
+      });
+      await expectGdfOutput(stage, `gdf switchover --region ${home}`, {
+        status: 0,
+        words: /the game day will not pass/,
+      });
       await untilPaged(stage, 'Run the game day again', 3 * minute);
     },
     expect: { promotions: 2, primary: home },

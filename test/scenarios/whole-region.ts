@@ -1,8 +1,8 @@
-import type { Session } from '../../cli/aws/session.ts';
 import { respondToAllRequests } from '../../cli/operate/approve/respond-to-all.ts';
 import { evacuate } from '../../cli/operate/evacuate/evacuate.ts';
 import type { EvacuationRequest } from '../../cli/operate/evacuate/request.ts';
 import { recordedDialogue } from '../cli/recorded-dialogue.ts';
+import { expectGdfOutput, openGdf } from '../stage/actors/gdf.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, minute, second } from './moves.ts';
 
@@ -12,52 +12,48 @@ const [east, west] = ['us-east-1', 'us-west-2'];
 /** gdf's commands for all datastores at once. `sessions` and `carts` are in us-east-1, `orders` is in us-west-2. */
 export const wholeRegion: readonly Scenario[] = [
   {
-    name: 'evacuation-held-killed-and-repeated',
+    name: 'move-held-killed-and-repeated',
     about:
-      'A planned evacuation does not move anything while one dry run is blocked. A second is killed during its first switchover, and a third resumes it: each datastore moves once.',
+      'A planned move does not move anything while one dry run is blocked. A second is killed during its switchovers, and a third resumes it: each datastore moves once.',
     shape,
     play: async (stage) => {
+      const line = `gdf move --region ${west}`;
       await stage.people.putParameter(west, '/failover/carts/switch', 'off');
-      await expectEvacuation(stage, {
-        status: 1,
-        says: [/carts +us-west-2 +would stop: AutomationOff/, /Nothing was/],
-      });
+      await expectGdfOutput(stage, line, { status: 1, words: /carts: AutomationOff.*nothing was started/s });
       if (promotionsOf(stage) > 0) throw new Error('a datastore moved although a dry run objected');
       await stage.people.putParameter(west, '/failover/carts/switch', undefined);
 
-      const session = killedWhen(stage.session, () => promotionsOf(stage) > 0);
-      const end = await evacuate(session, { from: east, names: [] }, recordedDialogue()).catch((error) => error);
-      if (end !== killed) throw new Error(`gdf was to be killed, and ended with ${end}`, { cause: end });
-      await expectEvacuation(stage, {
+      const [gdf, kill] = [openGdf(stage), new AbortController()];
+      const killed = gdf.run(line, { kill: kill.signal }).finally(gdf.close);
+      await stage.until('a promotion', () => promotionsOf(stage) > 0, { within: minute });
+      kill.abort();
+      await killed;
+      await expectGdfOutput(stage, line, {
         status: 0,
-        says: [
-          /sessions +us-west-2 +not needed: a run is in progress/,
-          /only standby is in us-east-1: orders\./,
-          /sessions +us-west-2 +can write +lossless.*\ncarts +us-west-2 +can write +lossless/,
-          /evacuate us-west-2 sessions carts --region us-east-1/,
-        ],
+        words: /already moving.*lossless.*All 3 caches are in us-west-2/s,
       });
     },
     expect: { promotions: 2, primary: west },
   },
   {
-    name: 'evacuation-without-route-53',
+    name: 'move-without-route-53',
     about:
-      'Route 53 fails while an operator is confirming an evacuation. It is held until the operator allows stale DNS. The failback is not held, because the DNS records never changed.',
+      'Route 53 fails just as an operator confirms a move. It is held until the operator allows stale DNS. The failback is not held, because the DNS records never changed.',
     shape,
     play: async (stage) => {
-      const anyway = /To move anyway.*\n.*evacuate us-east-1 --allow-stale-dns/;
-      const whileAsked = async () => stage.network.route53('down');
-      await expectEvacuation(stage, { whileAsked, status: 1, says: [/0 of 2 datastores left/, anyway] });
-      await expectEvacuation(stage, { status: 1, says: [/carts +us-west-2 +would stop: TargetUnfit/, anyway] });
-      await expectEvacuation(stage, {
-        order: { allowStaleDns: true },
-        status: 1,
-        says: [/carts +us-west-2 +passed; DNS clients will not follow/, /2 of 2 datastores left us-east-1/],
+      const move = `gdf move sessions carts --region ${west}`;
+      const unfollow = stage.history.follow(({ kind, name, detail }) => {
+        if (kind === 'execution' && name === 'RUNNING' && !String(detail?.input).includes('dryRun'))
+          stage.network.route53('down');
       });
+      await expectGdfOutput(stage, move, { status: 1, words: /not moved.*0 of 2 caches/s }).finally(unfollow);
+      await expectGdfOutput(stage, move, { status: 1, words: /TargetUnfit.*To move anyway.*--allow-stale-dns/s });
+      await expectGdfOutput(stage, `${move} --allow-stale-dns`, { status: 0, words: /2 caches are in us-west-2/ });
       await stage.advance(4 * minute);
-      const order = { from: west, names: ['sessions', 'carts'], region: east };
-      await expectEvacuation(stage, { order, status: 1, says: [/2 of 2 datastores left us-west-2/] });
+      await expectGdfOutput(stage, `gdf move sessions carts --region ${east}`, {
+        status: 0,
+        words: /2 caches are in us-east-1/,
+      });
       stage.network.route53('up');
     },
     expect: { promotions: 4, primary: east, pages: ['gdf switchover sessions --region us-west-2 --allow-stale-dns'] },
@@ -72,11 +68,16 @@ export const wholeRegion: readonly Scenario[] = [
       await stage.advance(10 * second);
       const override = ['DataStillArriving', 'DataUnknown', 'TooFewConfirmations', 'NotPersistent'];
       await expectEvacuation(stage, {
-        order: { failover: true, override, by: 'ada' },
+        order: { override, by: 'ada' },
         whileAsked: () => stage.until('both are promoted', () => promotionsOf(stage) === 2, { within: 5 * minute }),
         // The control plane of Route 53 is lost with us-east-1.
         status: 1,
-        says: [/2 of 2 datastores left us-east-1/, /carts +us-west-2 +parameter: can write; DNS: unknown +skipped/],
+        says: [
+          /2 of 2 datastores left us-east-1/,
+          /only standby is in us-east-1: orders\./,
+          /gdf move sessions carts --region us-east-1 --dry-run/,
+          /carts +us-west-2 +parameter: can write; DNS: unknown +skipped/,
+        ],
       });
     },
     expect: { promotions: 2, primary: west },
@@ -88,7 +89,6 @@ export const wholeRegion: readonly Scenario[] = [
     shape,
     play: async (stage) => {
       const order = {
-        failover: true,
         override: ['DataStillArriving', 'TooFewConfirmations', 'NotPersistent'],
         by: 'ada',
       } as const;
@@ -147,7 +147,11 @@ const expectEvacuation = async (
   { order, ...expected }: Expected & { readonly order?: Partial<EvacuationRequest> },
 ) => {
   const dialogue = recordedDialogue(expected.whileAsked);
-  compare(await evacuate(stage.session, { from: east, names: [], ...order }, dialogue), dialogue.text(), expected);
+  compare(
+    await evacuate(stage.session, { from: east, names: [], failover: true, ...order }, dialogue),
+    dialogue.text(),
+    expected,
+  );
 };
 
 const expectAnswer = async (stage: Stage, expected: Expected & { readonly by: string; readonly decline?: true }) => {
@@ -160,17 +164,6 @@ const compare = (status: number, text: string, expected: Expected): void => {
   if (status !== expected.status || missing.length > 0)
     throw new Error(`gdf ended with ${status}, and was to say ${missing.join(' and ') || 'no more'}:\n${text}`);
 };
-
-const killed = new Error('killed');
-
-/** A gdf that exits at its next wait once the condition is true. */
-const killedWhen = (session: Session, isKilled: () => boolean): Session => ({
-  ...session,
-  world: (...given) => {
-    if (isKilled()) throw killed;
-    return session.world(...given);
-  },
-});
 
 const promotionsOf = ({ history }: Stage): number =>
   history.entries.filter(({ name }) => name === 'elasticache:promotion-accepted').length;

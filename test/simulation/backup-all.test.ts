@@ -60,7 +60,7 @@ test('a suspect or failed backup is explained, and does not stop the others', ()
 
 test("a datastore's backup is taken where its primary is", () =>
   told('sharded-backups', async (stage, gdf) => {
-    await gdf(`gdf evacuate ${home}`);
+    await gdf(`gdf switchover --region ${away}`);
     await stage.advance(minuteMs);
     const { status, result } = await gdf('gdf backup --all --json');
     expect(status).toBe(0);

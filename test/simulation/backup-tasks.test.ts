@@ -53,7 +53,7 @@ test('a full cache moves to larger nodes, and a dead one is restored instead', (
   told('cache-both-ways', async (stage, gdf) => {
     stage.caches.nemesis.ail({ ...stage.caches.clusterIn(home), nodes: 'all' }, 'oom');
     await stage.advance(4 * minuteMs);
-    expect((await gdf(`gdf evacuate ${home}`)).text).toContain(preview);
+    expect((await gdf(`gdf evacuate ${home} --failover`)).text).toContain(preview);
     expect((await gdf(preview)).status).toBe(0);
     expect(await gdf(`${move} --node-type cache.r7g.xlarge`)).toMatchObject(
       saying(0, /on cache.r7g.xlarge.*has moved/s),
@@ -62,7 +62,7 @@ test('a full cache moves to larger nodes, and a dead one is restored instead', (
     stage.caches.kill(away);
     await stage.advance(7 * minuteMs);
     expect(await gdf(`${move} --region ${home}`)).toMatchObject(saying(1, /requires a responsive cache/));
-    expect((await gdf(`gdf evacuate ${away}`)).text).toContain(`gdf restore catalog --region ${home}`);
+    expect((await gdf(`gdf evacuate ${away} --failover`)).text).toContain(`gdf restore catalog --region ${home}`);
   }));
 
 test('a move does not restore a suspect backup', () =>
@@ -88,9 +88,10 @@ test('when a Region is down, gdf lists the copies and does not start a move', ()
 test("a datastore's copy does not move, and is backed up where the primary is", () =>
   told('sharded-backups', async (stage, gdf) => {
     expect(await gdf('gdf restore archive --fresh')).toMatchObject(saying(2, /no clients to move/));
-    const { text } = await gdf(`gdf evacuate ${home}`);
+    const { text } = await gdf(`gdf evacuate ${home} --failover --dry-run`);
     expect(text).toContain(preview);
     expect(text).not.toContain('archive');
+    await gdf(`gdf switchover --region ${away}`);
     await stage.advance(minuteMs);
     expect(await gdf('gdf backup archive --dry-run')).toMatchObject(saying(0, /back up archive in us-west-2/));
   }));

@@ -38,7 +38,7 @@ test('without us-east-1, the approval request and gdf say that DNS clients will 
 
 test('so does the plan of gdf evacuate', () =>
   told({ ...initDefaults, policy: { automation: 'off' } }, async (stage, gdf) => {
-    expect((await gdf(`gdf evacuate ${home} --dry-run`)).text).not.toMatch(dnsWarning);
+    expect((await gdf(`gdf move --region ${away} --dry-run`)).text).not.toMatch(dnsWarning);
     await loseHome(stage);
     const { text } = await gdf(
       `gdf evacuate ${home} --failover --override TooFewConfirmations,LossAboveLimit --by ada --dry-run`,

@@ -171,7 +171,7 @@ test('without peering, caches that end up in different Regions open one incident
       healedAt = stage.now();
       await heal(stage);
       expect((await gdf('gdf status')).text).toMatch(/^legacy .* split .*to one Region/ms);
-      await gdf(`gdf restore --all --fresh --region ${home}`);
+      await gdf(`gdf move --region ${home} --keep-writing`);
       await stage.advance(8 * minute);
     });
     const [split, ...others] = incidents.filter(({ key }) => key.endsWith('CachesSplit'));

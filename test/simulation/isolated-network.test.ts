@@ -17,7 +17,9 @@ test('on a calm day, only --existing --accept moves clients into an isolated net
     await backUpAll(stage, gdf);
     expect(await gdf('gdf restore catalog --test')).toMatchObject(saying(0, /^(?!.*isolated).*test passed/s));
     expect(await gdf('gdf ready')).toMatchObject(saying(0, /is isolated.*do not resolve in the isolated VPC/s));
-    expect(await gdf(`gdf evacuate ${home} --dry-run`)).toMatchObject({ text: expect.stringMatching(/is isolated/) });
+    expect(await gdf(`gdf evacuate ${home} --failover --dry-run`)).toMatchObject({
+      text: expect.stringMatching(/is isolated/),
+    });
 
     const move = await gdf(`gdf restore catalog --fresh --region ${away}`);
     expect(move).toMatchObject(saying(1, steps));

@@ -87,7 +87,7 @@ test('a restore that loads the data proves a serverless cache in both Regions, s
     stage.network.heal(home);
     await stage.advance(15 * minuteMs);
     expect((await gdf(`gdf restore catalog --region ${home} --dry-run`)).text).not.toContain('unproven');
-    expect((await gdf(`gdf evacuate ${away} --dry-run`)).text).not.toContain('unproven');
+    expect((await gdf(`gdf evacuate ${away} --failover --dry-run`)).text).not.toContain('unproven');
     expect(await gdf(`gdf restore catalog --fresh --region ${home}`)).toMatchObject({ status: 0 });
     await stage.advance(2 * minuteMs);
     expect(inUse(stage)).toBe(home);
@@ -121,11 +121,13 @@ test('a restore that loads part of the data leaves the cache unproven, and the p
     await backUp(stage, gdf);
     await stage.advance(2 * minuteMs);
     stage.network.blackout(home);
-    expect((await gdf(`gdf evacuate ${home} --dry-run`)).text).not.toContain('unproven');
+    expect((await gdf(`gdf evacuate ${home} --failover --dry-run`)).text).not.toContain('unproven');
     await gdf('gdf restore catalog');
     stage.network.heal(home);
     await stage.advance(15 * minuteMs);
-    expect((await gdf(`gdf evacuate ${away} --dry-run`)).text).toMatch(/catalog is unproven.*catalog --test/s);
+    expect((await gdf(`gdf evacuate ${away} --failover --dry-run`)).text).toMatch(
+      /catalog is unproven.*catalog --test/s,
+    );
   }));
 
 test('clients move to a serverless cache that loaded nothing only if an operator accepts that, even in an outage', () =>

@@ -29,18 +29,12 @@ test('all caches get the backups that were shown, within 45 s of the slowest res
     stage.network.heal(home);
     await stage.advance(5 * minuteMs);
     expect(await gdf(`gdf restore --all --existing --region ${home}`)).toMatchObject(saying(0, /specify them by name/));
-    const goHome = `gdf restore --all --fresh --region ${home}`;
+    const goHome = `gdf move --region ${home} --keep-writing`;
     const moved = await gdf(goHome);
-    expect(moved).toMatchObject(
-      saying(
-        0,
-        /blocks the next restore[\s\S]*once it is idle:\n {2}\S*gdf cleanup catalog legacy carts\n\n[\s\S]*Moved 3 of 3/,
-      ),
-    );
-    expect([/was not moved/g, /gdf ready/g].map((words) => moved.result.match(words)?.length)).toEqual([1, 1]);
+    expect(moved).toMatchObject(saying(0, /gdf cleanup.*All 3 caches are in us-east-1/s));
     await stage.advance(2 * minuteMs);
-    expect((await gdf(offered(moved, 'To see what the next'))).text).toMatch(/^(?!.*--test).*A test cannot start/s);
-    expect(await gdf(goHome)).toMatchObject(saying(0, /(already there.*){3}Nothing was started/s));
+    expect((await gdf('gdf ready')).text).toMatch(/^(?!.*--test).*A test cannot start/s);
+    expect(await gdf(goHome)).toMatchObject(saying(0, /(already there.*){3}/s));
   }));
 
 test('during a network partition, caches are restored only if an operator chooses that in two steps', () =>
@@ -106,20 +100,6 @@ test('gdf does not follow a run with --keep-clients as a restore, and --all --ex
     expect(regionsInUse(stage)).toEqual([away, away, away]);
   }));
 
-test('after Ctrl-C, a move lets the operator decide whether clients get the earlier backup, and an unproven cache is not moved', () =>
-  told('caches', async (stage, gdf) => {
-    shortenDelays(stage);
-    await backUpAll(stage, gdf);
-    const interrupted = await gdf(`gdf restore --all --fresh --region ${away}`, afterNextStart(stage));
-    expect(interrupted).toMatchObject(saying(130, /carts is unproven.*before the restore: legacy.*writers stopped/s));
-    await stage.advance(10_000);
-    const second = await gdf(offered(interrupted, 'To resume'));
-    expect(second).toMatchObject(saying(1, /catalog .*unfinished move\nlegacy .*moved/));
-    expect(await gdf(offered(second, 'If your writers have remained stopped'))).toMatchObject({ status: 0 });
-    await stage.advance(minuteMs);
-    expect(regionsInUse(stage)).toEqual([away, away, home]);
-  }));
-
 test('after Ctrl-C, only the tests that have not begun are offered', () =>
   told('caches', async (stage, gdf) => {
     shortenDelays(stage);
@@ -139,11 +119,19 @@ test('a single restore offers its own command after --dry-run, but not before it
 test('gdf evacuate lists the restarts, prints one command for the caches, and keeps --by in its override', () =>
   told({ ...initDefaults, profile: 'economy', shape: 'seven', ecsServices: true }, async (_, gdf) => {
     expect(await gdf('gdf restore catalog accounts')).toMatchObject(saying(2, /^accounts is a datastore/));
-    const plan = await gdf(`gdf evacuate ${home} --dry-run`);
-    expect(plan.text).toMatch(/restart.*\n {2}production\/web in us-east-1, for \w+, \w+/);
+    const plan = await gdf(`gdf evacuate ${home} --failover --by ada --dry-run`);
     expect(offered(plan, 'To move them')).toMatch(/^gdf move( \w+){5} --region us-west-2 --dry-run$/);
-    const { text } = await gdf(`gdf evacuate ${home} --failover --by ada --dry-run`);
-    expect(text).toMatch(/gdf evacuate .*--override .*--by ada/);
+    expect(plan.text).toMatch(/gdf evacuate .*--override .*--by ada/);
+    const overridden = await gdf(`${offered(plan, 'To override')} --dry-run`);
+    expect(overridden.text).toMatch(/restart.*\n {2}production\/web in us-east-1, for \w+, \w+/);
+  }));
+
+test('without --failover, gdf evacuate starts nothing, and names the gdf move command that works', () =>
+  withApplication(async (stage, gdf) => {
+    const { status, text } = await gdf(`gdf evacuate ${home}`);
+    expect([status, stage.see.executions().filter(({ name }) => name.includes('sessions'))]).toEqual([2, []]);
+    const [, move = ''] = /^[^\n]*add --failover\. For a planned move, run: \S*(gdf move .*)$/.exec(text) ?? [];
+    expect(await gdf(move)).toMatchObject(saying(0, /sessions +switchover.*legacy +backup/s));
   }));
 
 test('in an outage, gdf evacuate prints the command that restores the caches, without running it', () =>
@@ -229,7 +217,8 @@ test('if a restored cluster fails at once, its outage does not get the start tim
 
 test('before they prompt, gdf evacuate warns of a missing network path, and gdf approve --all shows the expected loss', () =>
   told('default', async (stage, gdf) => {
-    expect((await gdf(`gdf evacuate ${home} --dry-run`)).text).toMatch(
+    const override = '--override DataStillArriving,TooFewConfirmations,NotPersistent';
+    expect((await gdf(`gdf evacuate ${home} --failover ${override} --dry-run`)).text).toMatch(
       /sessions: Applications in us-east-1 .*network path/,
     );
     stage.network.blackout(home);

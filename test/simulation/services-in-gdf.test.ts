@@ -142,7 +142,7 @@ test('a planned move warns only about the target Region, and not about idle serv
   told({ shape: 'spares', ecsServices: true }, async ({ advance, ecs }, gdf) => {
     for (const region of [home, away]) ecs.change(ecs.web(region), { desiredCount: 0 });
     await advance(5 * minuteMs);
-    expect(await gdf(`gdf restore --all --fresh --region ${away} --dry-run`)).toMatchObject(
+    expect(await gdf(`gdf restore catalog --fresh --region ${away} --dry-run`)).toMatchObject(
       saying(0, /in us-west-2 have no tasks: production\/web\. /),
     );
   }));
@@ -151,12 +151,8 @@ const blocker = 'RestartWouldFail in us-west-2: production/web does not exist';
 const promise = /endpoints? restarts?|set to restart|until they restart, within/;
 
 test.each([
-  ['default', ['switchover sessions', `evacuate ${home}`], ['approve --all --dry-run', 'approve sessions']],
-  [
-    'spares',
-    ['restore catalog --fresh', `restore --all --fresh --region ${away}`],
-    ['restore --all --dry-run', 'restore catalog'],
-  ],
+  ['default', ['switchover sessions', `move --region ${away}`], ['approve --all --dry-run', 'approve sessions']],
+  ['spares', ['restore catalog --fresh', `move --region ${away}`], ['restore --all --dry-run', 'restore catalog']],
 ] as const)('in the shape %s, pages and gdf name a missing service and promise no restart', (shape, plans, commands) =>
   told({ shape, ecsServices: true }, async ({ advance, datastore, ecs, network, see }, gdf) => {
     ecs.removeService(ecs.web(away));

@@ -24,12 +24,7 @@ test('each planned move warns once about the caches that it leaves behind, and i
   told(seven, async (stage, gdf) => {
     shortenDelays(stage);
     await backUpAll(stage, gdf);
-    for (const command of [
-      'switchover sessions',
-      `evacuate ${home}`,
-      `restore catalog --fresh --region ${away}`,
-      `restore catalog legacy --fresh --region ${away}`,
-    ]) {
+    for (const command of ['switchover sessions', `restore catalog --fresh --region ${away}`]) {
       const result = await gdf(`gdf ${command} --dry-run`);
       expect([command, result.status, warnings(result)]).toEqual([
         command,
@@ -112,8 +107,8 @@ test('a batch warns about the cache that it skips, and the exit status is 1 once
   told(caches, async (stage, gdf) => {
     shortenDelays(stage);
     await backUpAll(stage, gdf);
-    // The serverless cache has not passed a restore test.
-    const result = await gdf(`gdf restore --all --fresh --region ${away}`);
+    await gdf(`gdf restore catalog legacy --keep-clients --region ${away}`);
+    const result = await gdf(`gdf restore catalog legacy carts --existing --region ${away}`);
     expect(warnings(result)).toEqual([expect.stringMatching(/^Moving only catalog and legacy .* uses carts in/)]);
     await stage.advance(7 * minute);
     expect(await gdf('gdf status')).toMatchObject(saying(1, /CachesSplit/));

@@ -48,7 +48,6 @@ const atATerminal = async (
 test('when everything is healthy, each command fits 80 columns and ends with its verdict', () =>
   atATerminal({ shape: 'backups' }, async (type) => {
     await type('gdf status', /^catalog: There is no good backup in us-west-2\. For next steps: \S+ ready catalog$/);
-    await type('gdf ready', /^The exit status is 0 only because it ignores backed-up caches\./);
     await type('gdf ready', /^Not ready for a restore: catalog in us-west-2\.$/);
     await type(
       'gdf ready sessions',
@@ -57,9 +56,10 @@ test('when everything is healthy, each command fits 80 columns and ends with its
     await type('gdf plan', /^Dry run: a real run would stop \(DataStillArriving, .*\)\. Nothing changed\.$/);
     await type('gdf plan --switchover', /^Dry run: a real run would make us-west-2 the primary\./);
     await type('gdf restore --dry-run', /^Dry run: a real run would be blocked or fail\./);
-    await type('gdf evacuate us-east-1 --dry-run', /^Dry run: gdf would move 1 datastore out of us-east-1\./);
-    const moved = await type('gdf evacuate us-east-1', /^1 of 1 datastore left us-east-1\. Their clients can write\.$/);
-    expect(moved).toMatch(/sessions +\d+ s {2}requested that ElastiCache.*sessions +\d+ s {2}the parameter points/s);
+    await type('gdf evacuate us-east-1 --failover --dry-run', /^Dry run: 1 of 1 datastore cannot move now\./);
+    await type('gdf move sessions --region us-west-2 --dry-run', /^Dry run: /);
+    const moved = await type('gdf move sessions --region us-west-2', /sessions is in us-west-2/);
+    expect(moved).toMatch(/sessions +requested that ElastiCache.*sessions +the parameter points/s);
     expect(await type('gdf history', /^Latest: switchover of sessions .*: lossless\.$/)).not.toContain('-dry');
     expect(await type('gdf history --all', /^Latest: /)).toContain('-dry');
     expect(await type('gdf history --json', /]$/)).toContain('-dry');

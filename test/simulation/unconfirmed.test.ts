@@ -131,7 +131,7 @@ const table: [line: string, situation: Situation, prompt?: 'no prompt'][] = [
   ['approve --all', awaitingApproval],
   ['failover --override TooFewConfirmations --reason test', downWhilePaused],
   ['switchover', healthy],
-  [`evacuate ${home}`, healthy],
+  [`evacuate ${home} --failover --override TooFewConfirmations`, downWhilePaused],
   ['game-day', healthy],
   ['game-day --outage', rehearsed],
   ['trial sessions', healthy],

@@ -17,7 +17,7 @@ test('gdf acknowledge and gdf pause name the Region that they could not check', 
 test('gdf evacuate names a cache whose clients it cannot locate', () =>
   told('cache', async ({ network }, gdf) => {
     for (const region of [home, away]) network.blackout(region);
-    const { text } = await gdf(`gdf evacuate ${away} --dry-run`);
+    const { text } = await gdf(`gdf evacuate ${away} --failover --dry-run`);
     expect(text).toContain('Could not check which Region the clients of catalog use');
   }));
 

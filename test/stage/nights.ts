@@ -152,11 +152,11 @@ export const lag = async ({ network, primary, preferred, advance }: Stage): Prom
 };
 
 /**
- * The README's rehearsal: the primary Region is lost, two commands recover every cache, the Region returns, and two more
- * commands fail back. `eachMinute` runs beside it. Returns the output of `gdf restore --all`.
+ * The README's rehearsal: the primary Region is lost, two commands recover every cache, the Region returns, and
+ * `gdf move` fails back. `eachMinute` runs beside it. Returns the output of `gdf restore --all`.
  */
 export const regionOutageAndFailback = async (
-  { network, primary, preferred, advance }: Stage,
+  { network, primary, advance }: Stage,
   { gdf, eachMinute }: { readonly gdf: Gdf['run']; readonly eachMinute: () => Promise<unknown> },
 ): Promise<GdfOutput> => {
   const run = async (line: string, thenWaitMs: number): Promise<GdfOutput> => {
@@ -172,8 +172,7 @@ export const regionOutageAndFailback = async (
     const restore = await run('gdf restore --all', 10 * minute);
     network.heal(primary);
     await advance(15 * minute);
-    await run(`gdf evacuate ${preferred}`, 0);
-    await run(`gdf restore --all --fresh --region ${primary}`, 8 * minute);
+    await run(`gdf move --region ${primary} --keep-writing`, 8 * minute);
     return restore;
   };
   let isOver = false;

@@ -27,7 +27,7 @@ export interface RemainingCache {
 }
 
 /** Whether `gdf move` is the way to move the cache. Pure. */
-export const isMovable = ({ migration }: RemainingCache): boolean => migration !== 'status' && migration.fresh === true;
+const isMovable = ({ migration }: RemainingCache): boolean => migration !== 'status' && migration.fresh === true;
 
 /** Warns about each cache that would block `gdf move`. A restore during an outage does not need a proof. Pure. */
 export const listUnprovenWarnings = (caches: readonly RemainingCache[]): readonly Advice[] =>

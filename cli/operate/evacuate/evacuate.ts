@@ -7,10 +7,14 @@ import { assertValidCredentials, warnAboutFailedReads } from '../../output/failu
 import { gdf } from '../../output/programs.ts';
 import type { Prompter } from '../../output/prompts.ts';
 import { withInterruptWarning } from '../../output/terminal.ts';
-import { listDatastoresLosingStandby, selectDatastoresToMove } from './datastore-state.ts';
+import { hang } from '../../output/text.ts';
+import { formatElapsedSeconds } from '../../runs/step-lines.ts';
+import { readDatastoreState } from '../failover/datastore-state.ts';
+import type { PrintDetail } from '../failover/follow-promotion.ts';
+import { maxConcurrentMoves } from '../failover/plan-promotion.ts';
 import { isEvacuated, readFinalStates } from './final-state.ts';
 import { formatGameDayImpact, listDatastoresReturningTo, readGameDays } from './game-days.ts';
-import { maxConcurrentMoves, moveAll, type Progress } from './move-all.ts';
+import { moveAll } from './move-all.ts';
 import {
   formatPlanLines,
   formatRemainingResources,
@@ -19,14 +23,14 @@ import {
   listPathWarnings,
   type RemainingResources,
 } from './plan-lines.ts';
-import { blocksEvacuation, type Plan, planDatastoreMove } from './plan-move.ts';
-import { listCachesUsingRegion, readDatastoreState, startTimeoutReads } from './read-state.ts';
+import { isBlocked, type Plan, planDatastoreMove } from './plan-move.ts';
+import { listCachesUsingRegion, startTimeoutReads } from './read-state.ts';
 import { type EvacuationRequest, validateEvacuationRequest } from './request.ts';
-import { type EvacuationResult, formatEvacuationResult, formatProgress } from './result-lines.ts';
-import type { EvacuationRunResult } from './run-result.ts';
+import { type EvacuationResult, formatEvacuationResult } from './result-lines.ts';
+import { listDatastoresLosingStandby, selectDatastoresToMove } from './select.ts';
 
 /**
- * Moves primaries out of a Region with regular runs, after showing the dry runs and prompting once. Nothing is rolled
+ * Fails over the datastores of a Region with regular runs, after showing the dry runs and prompting once. Nothing is rolled
  * back and no state is stored, so repeating the request resumes an earlier evacuation. Returns the exit status.
  */
 export const evacuate = async (
@@ -35,13 +39,13 @@ export const evacuate = async (
   prompter: Prompter,
 ): Promise<number> => {
   // A failover must not wait for the Region that has failed, even if some of its services still respond.
-  const shouldWait = (region: string): boolean => !request.failover || region !== request.from;
+  const shouldWait = (region: string): boolean => region !== request.from;
   const session: Session = {
     ...baseSession,
     withTimeout: (target, call) => baseSession.withTimeout(target, call, shouldWait),
   };
   const { flags, output } = session;
-  validateEvacuationRequest(session.config, request);
+  validateEvacuationRequest(session, request);
   const {
     plans,
     left: remainingResources,
@@ -49,21 +53,18 @@ export const evacuate = async (
     timeoutWarnings,
     isSourceUp,
   } = await planAll(session, request, prompter);
-  const isBlocked = request.failover ? false : plans.some(blocksEvacuation);
   const hasWork = plans.some(({ step }) => step !== 'hold' && step !== 'fail');
-  const shouldProceed = hasWork && !isBlocked && !request.dryRun;
+  const shouldProceed = hasWork && !request.dryRun;
 
   const moves = plans.filter(({ step }) => step === 'start');
   const restartBlockers = await readRestartBlockers(session, {
     caches: moves.map(({ name }) => name),
-    regions: [...moves.map(({ to }) => to), request.failover ? undefined : request.from],
+    regions: moves.map(({ to }) => to),
   });
 
   const splitWarning = await readSplitWarning(session, {
-    moves: new Map(
-      plans.flatMap((plan) => (plan.to && !blocksEvacuation(plan) ? [[plan.name, plan.to] as const] : [])),
-    ),
-    outage: request.failover ? (isSourceUp ? 'cache' : 'region') : undefined,
+    moves: new Map(plans.flatMap((plan) => (plan.to && !isBlocked(plan) ? [[plan.name, plan.to] as const] : []))),
+    outage: isSourceUp ? 'cache' : 'region',
     omitsRemedy: remainingResources.caches.length > 0,
   });
 
@@ -72,7 +73,7 @@ export const evacuate = async (
   else
     show(
       '',
-      ...formatPlanLines(plans, request),
+      ...formatPlanLines(plans),
       ...formatRequiredRestarts(plans, session.config, restartBlockers),
       ...listPathWarnings(plans, request, session),
       ...splitWarning.flatMap((line) => ['', line]),
@@ -80,13 +81,13 @@ export const evacuate = async (
     );
   show(
     ...formatGameDayImpact(session, request, gameDays),
-    ...formatRemainingResources({ ...remainingResources, wouldSplit: splitWarning.length > 0 }, request, session),
+    ...formatRemainingResources(remainingResources, request, session),
   );
-  if (plans.some(blocksEvacuation)) show(...formatSuggestedCommands(plans, request, flags));
+  if (plans.some(isBlocked)) show(...formatSuggestedCommands(plans, request, flags));
   if (!shouldProceed) {
     if (plans.length > 0) show('', { text: summarisePlans(plans, request), style: 'strong' });
     if (output === 'json') prompter.printData(toEvacuationJson({ request, plans, remaining: remainingResources }));
-    return plans.some(blocksEvacuation) ? 1 : 0;
+    return plans.some(isBlocked) ? 1 : 0;
   }
 
   const count = plans.filter(({ step }) => step === 'start').length;
@@ -95,7 +96,7 @@ export const evacuate = async (
   const result = await executePlans(session, { request, plans }, prompter);
   if (output === 'json')
     prompter.printData(toEvacuationJson({ request, plans, remaining: remainingResources, result }));
-  else prompter.print('', ...formatEvacuationResult(result, request, flags));
+  else prompter.print('', ...formatEvacuationResult(result, request, session));
   // A failover does not wait for a game day, and a scheduled game day may have started in the meantime.
   const currentGameDays = await readGameDays(session, request);
   warnAboutFailedReads(
@@ -126,9 +127,8 @@ const planAll = async (session: Session, request: EvacuationRequest, { printMess
   );
   const returningNames = listDatastoresReturningTo(from, gameDays);
   const selectedStates = selectDatastoresToMove(states, request, returningNames);
-  if (selectedStates.length > 0)
-    printMessage(`Performing ${request.failover ? 'failover' : 'switchover'} dry runs, which do not change anything:`);
-  const readTimeoutWarnings = startTimeoutReads(session, from, request.failover ? selectedStates : []);
+  if (selectedStates.length > 0) printMessage('Performing failover dry runs, which do not change anything:');
+  const readTimeoutWarnings = startTimeoutReads(session, from, selectedStates);
   const plans = await mapWithConcurrency(maxConcurrentMoves, selectedStates, (state) =>
     planDatastoreMove(session, request, { ...state, isReturning: returningNames.includes(state.name) }),
   );
@@ -141,21 +141,17 @@ const planAll = async (session: Session, request: EvacuationRequest, { printMess
   return { plans, isSourceUp, left: remainingResources, gameDays, timeoutWarnings: await readTimeoutWarnings() };
 };
 
-const summarisePlans = (plans: readonly Plan[], { from, dryRun, failover }: EvacuationRequest): string => {
-  const blockedCount = plans.filter(blocksEvacuation).length;
+const summarisePlans = (plans: readonly Plan[], { from, dryRun }: EvacuationRequest): string => {
+  const blockedCount = plans.filter(isBlocked).length;
   const blockedText = `${blockedCount} of ${pluralise(plans.length, 'datastore')} cannot move now`;
   if (!dryRun) return `Nothing was started: ${blockedText}.`;
-  if (blockedCount > 0) return `Dry run: ${blockedText}${failover ? '' : ', so none would start'}. Nothing changed.`;
+  if (blockedCount > 0) return `Dry run: ${blockedText}. Nothing changed.`;
   const startCount = plans.filter(({ step }) => step === 'start').length;
   return `Dry run: gdf would move ${pluralise(startCount, 'datastore')} out of ${from}. Nothing changed.`;
 };
 
-const describeChange = ({ from, failover }: EvacuationRequest, count: number): string => {
-  const summary = `${count} ${count === 1 ? 'primary' : 'primaries'} will leave ${from}.`;
-  return failover
-    ? `${summary} Recent writes may be lost.`
-    : `${summary} Writes to each datastore will pause while it moves.`;
-};
+const describeChange = ({ from }: EvacuationRequest, count: number): string =>
+  `${count} ${count === 1 ? 'primary' : 'primaries'} will leave ${from}. Recent writes may be lost.`;
 
 const executePlans = (
   session: Session,
@@ -164,11 +160,15 @@ const executePlans = (
 ) => {
   const names = plans.map(({ name }) => name);
   const width = Math.max(...names.map(({ length }) => length));
-  const onProgress = (progress: Progress): void =>
-    printMessage([progress.name.padEnd(width), ...formatProgress(progress, request, session.flags)]);
+  const createPrinter =
+    (name: string): PrintDetail =>
+    (detail, seconds) => {
+      const elapsed = seconds === undefined ? '' : formatElapsedSeconds(seconds);
+      printMessage([name.padEnd(width), { text: elapsed.padEnd(9), style: 'dim' }, hang, detail]);
+    };
   const warning = `No more runs will start, but runs in progress will continue. Run the same command again to resume. To view the runs: ${gdf} status${session.flags}`;
   return withInterruptWarning(warning, async () => {
-    const runResults: ReadonlyMap<string, EvacuationRunResult> = await moveAll({ session, request, onProgress }, plans);
+    const runResults = await moveAll({ session, request, createPrinter }, plans);
     const query = { from: request.from, names, moved: [...runResults.keys()] };
     const finalStates = await readFinalStates(session, query, () => printMessage('Waiting for the next health check.'));
     return { finalStates, results: runResults };
@@ -186,7 +186,7 @@ interface Evacuation {
 /** Builds the JSON output of an evacuation. Pure. */
 const toEvacuationJson = ({ request, plans, remaining: remainingResources, result }: Evacuation) => ({
   from: request.from,
-  mode: request.failover ? 'failover' : 'switchover',
+  mode: 'failover',
   datastores: plans.map(({ name, ...plan }) => {
     const finalState = result?.finalStates.find((item) => item.name === name);
     return {

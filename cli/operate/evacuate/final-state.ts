@@ -6,7 +6,8 @@ import { resolveDatastore } from '../../config/datastores.ts';
 import { type ClientSummary, evaluateDnsRecord, summariseClients } from '../../inspect/datastore/clients.ts';
 import { readStatus, type Status } from '../../inspect/datastore/read-status.ts';
 import { areAllServicesCurrent } from '../../inspect/services/service-status.ts';
-import { hasLeft, listReportedPrimaries } from './datastore-state.ts';
+import { listReportedPrimaries } from '../failover/datastore-state.ts';
+import { hasLeft } from './select.ts';
 
 /** The location of a datastore's primary after an evacuation, regardless of what moved it. */
 export interface FinalState {

@@ -7,26 +7,21 @@ import { explainFailure } from '../../output/failure.ts';
 import { describeRunningGameDay, type RunningGameDay, readGameDay } from '../../runs/running-game-day.ts';
 import type { EvacuationRequest } from './request.ts';
 
-/** The game days of a datastore that move its primary through the Region being evacuated. */
+/** The game days of a datastore whose home is the Region being evacuated. */
 export interface GameDays {
   readonly name: string;
   readonly standby: Region;
-  readonly isScheduled: boolean;
   readonly running: CallResult<RunningGameDay | undefined>;
 }
 
 /** Reads the game days that could undo an evacuation. Does not query a Region that is down. Never rejects. */
-export const readGameDays = (
-  session: Session,
-  { from, names, failover }: EvacuationRequest,
-): Promise<readonly GameDays[]> =>
+export const readGameDays = (session: Session, { from, names }: EvacuationRequest): Promise<readonly GameDays[]> =>
   Promise.all(
     Object.entries(session.config.datastores).flatMap(([name, datastore]) => {
       const standby = getGameDayTarget(datastore);
-      const isAffected = from === datastore.gameDays?.home || (from === standby && !failover);
+      const isAffected = from === datastore.gameDays?.home;
       if (standby === undefined || !isAffected || (names.length > 0 && !names.includes(name))) return [];
-      const isScheduled = datastore.gameDays?.schedule !== undefined;
-      return readGameDay(session, [name, datastore]).then((running) => ({ name, standby, isScheduled, running }));
+      return readGameDay(session, [name, datastore]).then((running) => ({ name, standby, running }));
     }),
   );
 
@@ -40,16 +35,7 @@ export const formatGameDayImpact = (
   { from }: EvacuationRequest,
   gameDays: readonly GameDays[],
 ): readonly string[] => {
-  // A game day starts only while the primary is in its home Region, so a schedule cannot undo an evacuation of the home
-  // Region.
-  const scheduledNames = gameDays.flatMap(({ name, standby, isScheduled }) =>
-    isScheduled && standby === from ? name : [],
-  );
   const lines = gameDays.flatMap((entry) => formatRunningGameDay(session, from, entry));
-  if (scheduledNames.length > 0)
-    lines.push(
-      `Scheduled game days move these datastores into ${from}: ${scheduledNames.join(', ')}. To prevent this, remove gameDays.schedule and deploy.`,
-    );
   return lines.length > 0 ? ['', ...lines] : [];
 };
 

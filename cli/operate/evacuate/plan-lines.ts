@@ -8,7 +8,6 @@ import { namePlaceholder, reasonPlaceholder } from '../../../functions/contract/
 import { dataLosingGuards } from '../../../functions/decision/guards.ts';
 import { getDnsWarning } from '../../../functions/paging/lead/dns-warning.ts';
 import { getPathWarning, getServiceWarning } from '../../../functions/paging/lead/reachability.ts';
-import { moveAnywayLabel } from '../../../functions/paging/pages/run-advice.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
 import { formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
 import { gdf } from '../../output/programs.ts';
@@ -16,34 +15,26 @@ import { type Line, mergeRepeatedLines, type Piece, table, warning } from '../..
 import type { ActiveRun } from '../../runs/active-run.ts';
 import {
   buildCacheMigrationCommands,
-  isMovable,
   listIsolationWarnings,
   listUnprovenWarnings,
   type RemainingCache,
 } from './cache-migration.ts';
-import { blocksEvacuation, type Plan } from './plan-move.ts';
+import type { Plan } from './plan-move.ts';
 import { type EvacuationRequest, formatEvacuateCommand } from './request.ts';
 
 /** Formats an evacuation plan: one row per datastore, followed by each guard's reason once. Pure. */
-export const formatPlanLines = (plans: readonly Plan[], { failover }: EvacuationRequest): readonly Line[] => {
-  const rows = plans.map((plan) => [
-    plan.name,
-    plan.to ?? '',
-    ...(failover ? [formatLoss(plan)] : []),
-    formatDryRunResult(plan),
-  ]);
+export const formatPlanLines = (plans: readonly Plan[]): readonly Line[] => {
+  const rows = plans.map((plan) => [plan.name, plan.to ?? '', formatLoss(plan), formatDryRunResult(plan)]);
   const reasons = Map.groupBy(
     plans.flatMap((plan) => (plan.step === 'hold' ? plan.objections.map((item) => ({ ...item, plan })) : [])),
     ({ guard }) => guard,
   );
-  const staleDnsPlan = plans.find((plan) => plan.step === 'start' && plan.staleDns !== undefined);
   return [
-    ...table(['DATASTORE', 'TO', ...(failover ? ['WRITES LOST'] : []), 'DRY RUN'], rows),
+    ...table(['DATASTORE', 'TO', 'WRITES LOST', 'DRY RUN'], rows),
     ...(reasons.size > 0 ? [''] : []),
     ...[...reasons].map(
       ([guard, [firstBlocker]]) => `${guard}, for ${firstBlocker?.plan.name}: ${firstBlocker?.reason}`,
     ),
-    ...(staleDnsPlan?.step === 'start' ? ['', `Overridden, for ${staleDnsPlan.name}: ${staleDnsPlan.staleDns}`] : []),
   ];
 };
 
@@ -64,7 +55,6 @@ const formatDryRunResult = (plan: Plan): Piece => {
   if (plan.step === 'fail') return { text: `failed: ${plan.failure}`, style: 'bad' };
   const guards = plan.objections.map(({ guard }) => guard).join(', ');
   if (plan.step === 'hold') return { text: `would stop: ${guards}`, style: 'bad' };
-  if (plan.staleDns !== undefined) return { text: 'passed; DNS clients will not follow', style: 'warn' };
   if (plan.needsApproval) return { text: 'passed; someone else must approve', style: 'warn' };
   return guards === '' ? { text: 'passed', style: 'good' } : { text: `would wait: ${guards}`, style: 'warn' };
 };
@@ -97,14 +87,14 @@ export const formatRequiredRestarts = (
 /** Warns if applications may be unable to reach the new primaries. Pure. */
 export const listPathWarnings = (
   plans: readonly Plan[],
-  { from, failover }: EvacuationRequest,
+  { from }: EvacuationRequest,
   session: PrintOptions & { readonly config: Config },
 ): readonly Line[] => {
   const warnings = plans.flatMap(({ name, step, to }) => {
     const datastore = session.config.datastores[name];
     if (step !== 'start' || !datastore) return [];
     const move = { stage: 'offered', from, to } as const;
-    const dnsWarning = getDnsWarning(datastore, { ...move, isOriginUnconfirmed: failover === true });
+    const dnsWarning = getDnsWarning(datastore, { ...move, isOriginUnconfirmed: true });
     return [dnsWarning, getServiceWarning(datastore, move), getPathWarning(datastore, move)].flatMap((advice) =>
       advice ? { name, text: formatForTerminal(session, advice) } : [],
     );
@@ -116,24 +106,19 @@ export const listPathWarnings = (
 export interface RemainingResources {
   readonly withoutStandby: readonly string[];
   readonly caches: readonly RemainingCache[];
-  /** The evacuation would split the caches of a service. */
-  readonly wouldSplit?: boolean;
 }
 
 /** Describes the resources that an evacuation does not move. Pure. */
 export const formatRemainingResources = (
-  { withoutStandby, caches, wouldSplit }: RemainingResources,
-  { from, failover }: EvacuationRequest,
+  { withoutStandby, caches }: RemainingResources,
+  { from }: EvacuationRequest,
   session: PrintOptions,
 ): string[] => [
   ...(withoutStandby.length > 0
     ? ['', `These datastores will not move, but their only standby is in ${from}: ${withoutStandby.join(', ')}.`]
     : []),
   ...(caches.length > 0
-    ? [
-        '',
-        `These caches have no standby and will stay in ${from}. To move them${wouldSplit && !failover && caches.every(isMovable) ? ' together with the datastores, run this instead' : ', start with'}:`,
-      ]
+    ? ['', `These caches have no standby and will stay in ${from}. To move them, start with:`]
     : []),
   ...buildCacheMigrationCommands(caches).map((command) => `  ${formatForTerminal(session, command)}`),
   ...[...listUnprovenWarnings(caches), ...listIsolationWarnings(caches)].map((advice) =>
@@ -147,40 +132,11 @@ export const formatSuggestedCommands = (
   request: EvacuationRequest,
   flags: string,
 ): string[] => {
-  if (request.failover) {
-    const isAwaitingApproval = plans.some((plan) => plan.step === 'skip' && plan.run.state === 'asks');
-    const approvalLines = isAwaitingApproval
-      ? ['', 'To respond to the approval requests:', `  ${gdf} approve --all${flags}`]
-      : [];
-    return [...formatOverrideLines(plans, request, flags), ...approvalLines];
-  }
-  const names = plans.filter((plan) => !blocksEvacuation(plan) && plan.step !== 'none').map(({ name }) => name);
-  const isOutage = plans.some(
-    (plan) =>
-      (plan.step === 'hold' && plan.objections.some(({ guard }) => guard === 'OutageInProgress')) ||
-      (plan.step === 'skip' && blocksEvacuation(plan)),
-  );
-  return [
-    ...formatStaleDnsLines(plans, request, flags),
-    ...(isOutage
-      ? ['', `If ${request.from} is down:`, `  ${formatEvacuateCommand({ ...request, failover: true }, flags)}`]
-      : []),
-    ...(names.length > 0
-      ? ['', 'To move only the others:', `  ${formatEvacuateCommand({ ...request, names }, flags)}`]
-      : []),
-  ];
-};
-
-/**
- * Suggests one command for all datastores that are blocked only by DNS. It omits datastores that have other blockers.
- */
-const formatStaleDnsLines = (plans: readonly Plan[], request: EvacuationRequest, flags: string): string[] => {
-  const movablePlans = plans.filter(
-    (plan) => !blocksEvacuation(plan) || (plan.step === 'hold' && plan.staleDns !== undefined),
-  );
-  if (!movablePlans.some(blocksEvacuation)) return [];
-  const names = movablePlans.length === plans.length ? request.names : movablePlans.map(({ name }) => name);
-  return ['', `${moveAnywayLabel}:`, `  ${formatEvacuateCommand({ ...request, names, allowStaleDns: true }, flags)}`];
+  const isAwaitingApproval = plans.some((plan) => plan.step === 'skip' && plan.run.state === 'asks');
+  const approvalLines = isAwaitingApproval
+    ? ['', 'To respond to the approval requests:', `  ${gdf} approve --all${flags}`]
+    : [];
+  return [...formatOverrideLines(plans, request, flags), ...approvalLines];
 };
 
 /** Suggests one command per set of guards, so that each datastore overrides only the guards that blocked it. */

@@ -1,39 +1,12 @@
-import { topology } from '../../../functions/aws/topology.ts';
 import { findBackedUpDatastore } from '../../../functions/contract/backup-clusters.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import { withCorrectedViews } from '../../../functions/health/probe-signals.ts';
-import { readRegionIncident } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';
-import type { NamedDatastore } from '../../config/datastores.ts';
 import { createRestoreLister, findActiveRegionName, readCache } from '../../inspect/cache/read-cache.ts';
 import { getTimeoutWarning, startAvailabilityRead } from '../../inspect/datastore/current-availability.ts';
 import { warnAboutFailedReads } from '../../output/failure.ts';
 import type { Line } from '../../output/text.ts';
-import { findActiveRun } from '../../runs/active-run.ts';
+import type { DatastoreState } from '../failover/datastore-state.ts';
 import { planCacheMigration, type RemainingCache } from './cache-migration.ts';
-import type { DatastoreState } from './datastore-state.ts';
-
-/** Reads a datastore's state in the given Regions, by default all member Regions. Read-only, and never rejects. */
-export const readDatastoreState = async (
-  session: Session,
-  [name, datastore]: NamedDatastore,
-  regions: readonly Region[] = Object.keys(datastore.replicationGroups),
-): Promise<DatastoreState> => {
-  const regionStates = await Promise.all(
-    regions.map(async (region) => {
-      const [group, incident] = await Promise.all([
-        session.withTimeout(
-          region,
-          topology(session.world(region)).readGroup(region, datastore.globalReplicationGroupId),
-        ),
-        readRegionIncident(session, { name, region }),
-      ]);
-      return { region, group, incident, run: await findActiveRun(session, { region, incident }) };
-    }),
-  );
-  const groups = new Map(withCorrectedViews(regionStates, Date.now()).map(({ region, group }) => [region, group]));
-  return { name, datastore, groups, runs: regionStates.flatMap(({ run }) => run ?? []) };
-};
 
 /**
  * Starts reading whether each primary's own health checks time out, and whether it still receives writes. The returned

@@ -1,6 +1,8 @@
 import type { Config } from '../../../functions/contract/config.ts';
 import type { Region } from '../../../functions/contract/region.ts';
+import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { resolveDatastore, selectMemberRegions } from '../../config/datastores.ts';
+import { formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
 import { gdf } from '../../output/programs.ts';
 import { requireOneOf } from '../../output/require-one-of.ts';
 import { shellQuote } from '../../output/text.ts';
@@ -15,39 +17,57 @@ export interface EvacuationRequest {
   readonly names: readonly string[];
   /** The target Region, if the user specified one. */
   readonly region?: Region | undefined;
+  /** Required. It confirms that recent writes may be lost. */
   readonly failover?: true | undefined;
   readonly override?: readonly string[] | undefined;
-  readonly allowStaleDns?: true | undefined;
   readonly reason?: string | undefined;
   readonly by?: string | undefined;
   readonly dryRun?: true | undefined;
 }
 
+type PrintSession = PrintOptions & { readonly config: Config };
+
 /** Throws `UsageError` if the request contains an unknown name, or if the workflow would reject the resulting input. */
-export const validateEvacuationRequest = (config: Config, request: EvacuationRequest): void => {
-  const { from, names, region, failover, override, allowStaleDns, by } = request;
+export const validateEvacuationRequest = (session: PrintSession, request: EvacuationRequest): void => {
+  const [{ config }, { from, names, region, failover, override, reason, by }] = [session, request];
   requireOneOf('member Region', from, config.regions);
   if (region !== undefined && requireOneOf('member Region', region, config.regions) === from)
     throw new UsageError(`--region: ${from} is the Region being evacuated. Specify the Region to promote`);
   for (const name of names)
     for (const member of [from, region ?? from]) selectMemberRegions(resolveDatastore(config, name), member);
-  if (failover && allowStaleDns)
-    throw new UsageError('--allow-stale-dns applies only to switchovers: DNS never blocks a failover');
+  if (!failover) {
+    const move = gdfMoveCommand(names, {
+      region: region ?? getPreferredTarget(config, request),
+      reason,
+      by,
+      dryRun: true,
+    });
+    throw new UsageError(
+      `if ${from} is down, add --failover. For a planned move, run: ${formatForTerminal(session, move)}`,
+    );
+  }
   if (override === undefined) return;
-  if (!failover) throw new UsageError('--override requires --failover: guards cannot be overridden in a switchover');
   checkGuards(override);
   checkRequester(override, by);
+};
+
+/** The Region that the first datastore of an evacuation prefers. */
+const getPreferredTarget = ({ datastores, regions }: Config, { from, names }: EvacuationRequest): Region => {
+  const preferences = Object.entries(datastores)
+    .filter(([name, { replicationGroups }]) => (names.length > 0 ? names.includes(name) : from in replicationGroups))
+    .flatMap(([, { preference }]) => preference);
+  return [...preferences, ...regions].find((region) => region !== from) ?? from;
 };
 
 /**
  * Builds the input for one run. `expectedPrimary` prevents a repeated evacuation from moving a datastore twice. Pure.
  */
 export const buildEvacuationInput = (
-  { from, failover, override, reason, by: requestedBy }: EvacuationRequest,
+  { from, override, reason, by: requestedBy }: EvacuationRequest,
   datastore: string,
 ): Request => ({
   datastore,
-  ...(failover ? { override } : { mode: 'switchover' }),
+  override,
   expectedPrimary: from,
   reason: reason ?? `evacuation of ${from}`,
   requestedBy,
@@ -55,7 +75,7 @@ export const buildEvacuationInput = (
 
 /** Formats a request as a command line. Pure. */
 export const formatEvacuateCommand = (
-  { from, names, region, failover, override, allowStaleDns, reason, by }: EvacuationRequest,
+  { from, names, region, override, reason, by }: EvacuationRequest,
   flags: string,
 ): string =>
   [
@@ -63,7 +83,7 @@ export const formatEvacuateCommand = (
     from,
     ...names,
     region && `--region ${region}`,
-    failover ? '--failover' : allowStaleDns && '--allow-stale-dns',
+    '--failover',
     override && `--override ${override.join(',')}`,
     reason && `--reason ${shellQuote(reason)}`,
     by && `--by ${shellQuote(by)}`,

@@ -7,15 +7,13 @@ import { mapThrottled, mapWithConcurrency, pause } from '../../aws/concurrency.t
 import { renderLine } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { runToEnd } from '../../runs/run-to-end.ts';
-import { maxConcurrentMoves, type Progress, switchOver } from '../evacuate/move-all.ts';
-import { describeRunResult, formatProgressDetail } from '../evacuate/result-lines.ts';
-import { isCleanSwitchover } from '../evacuate/run-result.ts';
+import { maxConcurrentMoves } from '../failover/plan-promotion.ts';
 import { restoreWorkflow } from '../restore/restore-cache.ts';
 import { buildRestoreInput } from '../restore-fresh/steps.ts';
 import { formatCause, type GroupMove, type MoveRow, statusSuggestion, withResults } from './move-row.ts';
-import { toEvacuation } from './plan-datastore.ts';
 import type { PrintProgress } from './prepare.ts';
 import { isPublishedIn } from './read-endpoints.ts';
+import { switchOver } from './switch-over.ts';
 
 /**
  * The datastores go first, so that a switchover that is denied causes no downtime. The backed-up caches follow as soon
@@ -62,18 +60,13 @@ const switchOverAll = (cutover: Cutover, rows: readonly MoveRow[]): Promise<read
   });
 };
 
-const switchOverOne = async ({ session, request, printProgress }: Cutover, row: MoveRow): Promise<MoveRow> => {
-  const { name, from = '', switchover } = row;
-  const evacuation = toEvacuation(request, from);
-  const onProgress = (progress: Progress): void =>
-    printProgress(name, renderLine(formatProgressDetail(progress, evacuation, session.flags), false));
-  const result = await switchOver(
-    { session, request: evacuation, onProgress },
-    { ...switchover, name, to: request.region, pollMs },
-  );
-  onProgress({ name, kind: 'ends', result });
-  const summary = describeRunResult(result, evacuation);
-  if (isCleanSwitchover(result)) return { ...row, outcome: 'moved', summary, notes: [] };
+const switchOverOne = async (cutover: Cutover, row: MoveRow): Promise<MoveRow> => {
+  const [{ session, request, printProgress }, { name }] = [cutover, row];
+  const { summary, isClean } = await switchOver(cutover, {
+    row,
+    print: (detail) => printProgress(name, renderLine(detail, false)),
+  });
+  if (isClean) return { ...row, outcome: 'moved', summary, notes: [] };
   const hasMoved = await isPublishedIn(session, { name, region: request.region });
   return {
     ...row,

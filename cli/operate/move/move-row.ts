@@ -4,10 +4,10 @@ import type { RestoreReport } from '../../../functions/contract/restore.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import type { Session } from '../../aws/session.ts';
 import type { NoteSubject } from '../../output/notes.ts';
+import { withoutStepOutput } from '../../runs/run-workflow.ts';
 import type { FreshBackup } from '../backup/wait-for-copy.ts';
-import type { Plan } from '../evacuate/plan-move.ts';
-import type { BatchRow } from '../restore-batch/batch.ts';
-import type { MoveResult, SuggestedCommand } from '../restore-fresh/move.ts';
+import { type BatchRow, pollMs } from '../restore-batch/batch.ts';
+import type { MoveResult, Reporter, SuggestedCommand } from '../restore-fresh/move.ts';
 import type { MoveContext } from '../restore-fresh/steps.ts';
 import type { MoveRequest } from './request.ts';
 
@@ -26,8 +26,8 @@ export interface MoveRow
   readonly outcome: 'planned' | 'unchanged' | 'held' | 'moved' | 'failed';
   /** The Region that its clients used when the command began, if known. */
   readonly from?: Region | undefined;
-  /** Set for a datastore that is going to move. */
-  readonly switchover?: Extract<Plan, { readonly to: Region }>;
+  /** Set for a datastore that is going to move. It has an execution if its run is already in progress. */
+  readonly switchover?: { readonly execution?: string };
   /** Set for a backed-up cache that is going to move. */
   readonly move?: MoveContext;
   /** Set for a backed-up cache that is already there, and has a cluster that clients do not use. */
@@ -37,6 +37,14 @@ export interface MoveRow
   /** The latest dry run or run of the cutover to that cluster, once the cluster is ready. */
   readonly cutover?: RestoreReport | undefined;
 }
+
+/** Hides the steps of a backed-up cache's move. */
+export const silentReporter: Reporter = {
+  onStep: () => {},
+  printMessage: () => {},
+  warn: () => {},
+  withProgress: (workflow) => withoutStepOutput(workflow, pollMs),
+};
 
 type RowIdentity = Pick<MoveRow, 'name' | 'kind' | 'from'>;
 

@@ -5,7 +5,7 @@ import { createRestoreLister } from '../../inspect/cache/read-cache.ts';
 import { describeRejectedReads } from '../../inspect/cache/read-caches.ts';
 import { terminal } from '../../output/terminal.ts';
 import { UsageError } from '../../output/usage-error.ts';
-import { maxConcurrentMoves } from '../evacuate/move-all.ts';
+import { maxConcurrentMoves } from '../failover/plan-promotion.ts';
 import type { NamedCache } from '../restore-batch/plan-batch.ts';
 import { readClients } from './clients.ts';
 import { formatCause, type GroupMove, isPlanned, type MoveRow, toBlockedRow } from './move-row.ts';

@@ -18,7 +18,6 @@ import { listRegionBackups } from '../../inspect/cache/list-stored-backups.ts';
 import { type CacheState, findActiveParameter, readCache } from '../../inspect/cache/read-cache.ts';
 import { followRun } from '../../runs/follow-run.ts';
 import { pollMs } from '../restore-batch/batch.ts';
-import { silentReporter } from '../restore-batch/move-row.ts';
 import type { NamedCache } from '../restore-batch/plan-batch.ts';
 import { listHostAdvice, listReuseWarnings } from '../restore-fresh/hosts.ts';
 import type { SuggestedCommand } from '../restore-fresh/move.ts';
@@ -27,7 +26,14 @@ import { listRestoreFacts } from '../restore-fresh/move-lines.ts';
 import { findOriginalToDelete, originalIdNotes } from '../restore-fresh/original-id.ts';
 import { findMoveBlocker, findUnreadableRegion } from '../restore-fresh/preconditions.ts';
 import { dryRunRestore, type MoveContext, runRestore, toMoveResult } from '../restore-fresh/steps.ts';
-import { type GroupMove, type MoveRow, toBlockedRow, toStoppedRow, toUnchangedRow } from './move-row.ts';
+import {
+  type GroupMove,
+  type MoveRow,
+  silentReporter,
+  toBlockedRow,
+  toStoppedRow,
+  toUnchangedRow,
+} from './move-row.ts';
 import { findPreparedCluster, type PreparedCluster } from './prepared-cluster.ts';
 import {
   buildRetryCommand,

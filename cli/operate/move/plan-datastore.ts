@@ -1,14 +1,11 @@
-import type { Region } from '../../../functions/contract/region.ts';
 import { moveAnywayLabel } from '../../../functions/paging/pages/run-advice.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import type { NamedDatastore } from '../../config/datastores.ts';
 import { assertValidCredentials } from '../../output/failure.ts';
 import { describeRunningGameDay, readGameDay } from '../../runs/running-game-day.ts';
-import { listReportedPrimaries } from '../evacuate/datastore-state.ts';
-import { type Plan, planDatastoreMove } from '../evacuate/plan-move.ts';
-import { readDatastoreState } from '../evacuate/read-state.ts';
-import type { EvacuationRequest } from '../evacuate/request.ts';
+import { listReportedPrimaries, readDatastoreState } from '../failover/datastore-state.ts';
+import { type PromotionPlan, planPromotion } from '../failover/plan-promotion.ts';
 import {
   formatCause,
   type GroupMove,
@@ -18,7 +15,8 @@ import {
   toUnchangedRow,
 } from './move-row.ts';
 import { isPublishedIn } from './read-endpoints.ts';
-import { buildRetryCommand, getReason, type MoveRequest } from './request.ts';
+import { buildRetryCommand, type MoveRequest } from './request.ts';
+import { buildSwitchoverInput } from './switch-over.ts';
 
 /** Plans a datastore's switchover with a dry run. Does not change anything. */
 export const planDatastore = async ({ session, request }: GroupMove, entry: NamedDatastore): Promise<MoveRow> => {
@@ -47,33 +45,32 @@ export const planDatastore = async ({ session, request }: GroupMove, entry: Name
     return isPublished
       ? toUnchangedRow(identity)
       : toBlockedRow(identity, `Its primary is in ${region}, but gdf cannot confirm that the parameter points to it.`);
-  const plan = await planDatastoreMove(session, toEvacuation(request, from), { ...state, isReturning: false });
+  if (ownRun)
+    return {
+      ...identity,
+      outcome: 'planned',
+      ok: true,
+      summary: 'already moving',
+      switchover: { execution: ownRun.execution },
+    };
+  const plan = await planPromotion(session, { to: region, request: buildSwitchoverInput(request, identity) });
   return toRow(identity, { plan, request });
-};
-
-/** A switchover in a move is the same run as in an evacuation of the Region that the datastore leaves. */
-export const toEvacuation = (request: MoveRequest, from: Region): EvacuationRequest => {
-  const { region, allowStaleDns, by } = request;
-  return { from, names: [], region, allowStaleDns, reason: getReason(request), by };
 };
 
 const toRow = (
   identity: Pick<MoveRow, 'name' | 'kind' | 'from'>,
-  { plan, request }: { readonly plan: Plan; readonly request: MoveRequest },
+  { plan, request }: { readonly plan: PromotionPlan; readonly request: MoveRequest },
 ): MoveRow => {
-  const plannedRow = { ...identity, outcome: 'planned', ok: true } as const;
   switch (plan.step) {
-    case 'none':
-      return toUnchangedRow(identity);
     case 'fail':
       return toBlockedRow(identity, formatCause(plan.failure));
-    case 'skip':
-      return { ...plannedRow, summary: 'already moving', switchover: plan };
     case 'start':
       return {
-        ...plannedRow,
+        ...identity,
+        outcome: 'planned',
+        ok: true,
         summary: 'passed',
-        switchover: plan,
+        switchover: {},
         ...(plan.staleDns !== undefined && { hasWarnings: true, notes: [withFullStop(plan.staleDns)] }),
       };
     case 'hold':

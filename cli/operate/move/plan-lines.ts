@@ -30,11 +30,11 @@ export const formatPlanTable = ({ session, request }: GroupMove, rows: readonly 
 /** A run that is already in progress may be a failover. */
 const describeMethod = ({ switchover, move }: MoveRow): string => {
   if (move) return `backup, ${move.to.id}`;
-  return switchover?.step === 'start' ? 'switchover' : '-';
+  return switchover && !switchover.execution ? 'switchover' : '-';
 };
 
 const describeLoss = ({ switchover, move, copy }: MoveRow, { writersStopped }: MoveRequest): string => {
-  if (!move) return switchover?.step === 'start' ? 'nothing' : '-';
+  if (!move) return switchover && !switchover.execution ? 'nothing' : '-';
   const start = copy ? formatCompactTime(copy.dataFrom, move.state.now.getTime()) : 'the backup';
   return `${writersStopped ? 'any writes' : 'writes'} after ${start}`;
 };

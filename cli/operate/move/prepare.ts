@@ -6,7 +6,6 @@ import { UsageError } from '../../output/usage-error.ts';
 import { followRun } from '../../runs/follow-run.ts';
 import type { FreshBackup } from '../backup/wait-for-copy.ts';
 import { getRowNames, pollMs } from '../restore-batch/batch.ts';
-import { silentReporter } from '../restore-batch/move-row.ts';
 import { type MoveResult, type Reporter, toBlockedMove } from '../restore-fresh/move.ts';
 import { findConflictingChange } from '../restore-fresh/preconditions.ts';
 import { createCluster, type MoveContext, restoreBackup } from '../restore-fresh/steps.ts';
@@ -15,6 +14,7 @@ import {
   type GroupMove,
   isPlanned,
   type MoveRow,
+  silentReporter,
   toBlockedRow,
   toStoppedRow,
   withResults,

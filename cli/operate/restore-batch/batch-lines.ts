@@ -66,7 +66,6 @@ export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): st
     keepClients: `gdf ${verb} restore ${label} without moving any clients.`,
     existing: `gdf ${verb} move the clients of ${caches} to the clusters above, with their current data.`,
     test: `gdf ${verb} test a restore of ${caches}. Clients are not affected. The test clusters are deleted afterwards.`,
-    fresh: `gdf ${verb} back up ${caches} and move each one to ${batch.region} with its clients. Stop your writers first, and keep gdf running until it finishes.`,
   };
   const isolatedChanges: Partial<typeof changes> = {
     restore:
@@ -101,15 +100,13 @@ export const summariseBatchPlans = (batch: Batch, rows: readonly BatchRow[]): st
   if (batch.all && batch.request.existing && rows.every(({ ok, run }) => ok && !run))
     return 'Nothing was started: --all moves only the clients of caches with a detected outage. To move other caches, specify them by name.';
   if (rows.length > 0) return `Nothing was started.${describeProblems(rows)}`;
-  if (batch.fresh) return `No cache can move to ${batch.region}. Nothing changed.`;
   if (batch.request.test) return `No cache has restore tests in ${batch.region}. Nothing changed.`;
   return 'No backed-up cache has a detected outage. Nothing changed. To restore other caches, specify them by name.';
 };
 
 /** The summary line after the runs have finished, and the next command. */
 export const summariseBatchResults = (session: BatchPrintOptions, batch: Batch, rows: readonly BatchRow[]): string => {
-  const relevantRows = batch.fresh ? rows.filter(({ outcome }) => outcome !== 'unchanged') : rows;
-  const countText = `${relevantRows.filter(({ ok }) => ok).length} of ${pluralise(relevantRows.length, 'cache')}`;
+  const countText = `${rows.filter(({ ok }) => ok).length} of ${pluralise(rows.length, 'cache')}`;
   const summaries: Readonly<Record<BatchMode, string>> = {
     restore: rows.some(({ needsCutover }) => needsCutover)
       ? `Created clusters for ${rows.filter(({ ok, needsCutover }) => ok || needsCutover).length} of ${pluralise(rows.length, 'cache')}.`
@@ -117,10 +114,9 @@ export const summariseBatchResults = (session: BatchPrintOptions, batch: Batch, 
     keepClients: `Created clusters for ${countText}.`,
     existing: `Moved the clients of ${countText}.`,
     test: `The restore test passed for ${countText}.`,
-    fresh: `Moved ${countText} to ${batch.region}.`,
   };
-  const hasTasks = rows.some((row) => row.hasWarnings || row.needsCutover || row.outcome === 'moved');
-  const movedRows = rows.filter(({ outcome }) => ['restored', 'published', 'moved'].includes(outcome));
+  const hasTasks = rows.some((row) => row.hasWarnings || row.needsCutover);
+  const movedRows = rows.filter(({ outcome }) => ['restored', 'published'].includes(outcome));
   const restartsServices = movedRows.some(({ name }) => hasServices({ ...session.config.backups?.[name] }));
   const summary = `${summaries[getBatchMode(batch)]}${describeProblems(rows)}${hasTasks ? ` ${actionRequiredNote}` : ''}`;
   if (movedRows.length === 0) return summary;

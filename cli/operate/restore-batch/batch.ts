@@ -13,13 +13,12 @@ export interface Batch extends RunOptions {
   /** Empty if `all` is set. */
   readonly names: readonly string[];
   readonly all?: true | undefined;
-  readonly fresh?: true | undefined;
 }
 
-export type BatchMode = 'restore' | 'keepClients' | 'existing' | 'test' | 'fresh';
+export type BatchMode = 'restore' | 'keepClients' | 'existing' | 'test';
 
-export const getBatchMode = ({ fresh, request }: Batch): BatchMode =>
-  fresh ? 'fresh' : ((['test', 'existing', 'keepClients'] as const).find((flag) => request[flag]) ?? 'restore');
+export const getBatchMode = ({ request }: Batch): BatchMode =>
+  (['test', 'existing', 'keepClients'] as const).find((flag) => request[flag]) ?? 'restore';
 
 /** A cache's row in the table. It contains the plan at first and the result later. */
 export interface BatchRow {
@@ -59,7 +58,7 @@ export interface BatchRow {
 }
 
 /** A cache's progress, which determines what the user must do after Ctrl-C. */
-export type Phase = 'waiting' | 'starting' | 'backingUp' | 'restoring' | 'movingClients' | 'ended';
+export type Phase = 'waiting' | 'starting' | 'restoring' | 'ended';
 
 export interface BatchProgress {
   readonly enter: (phase: Phase) => void;
@@ -82,7 +81,7 @@ export const buildRestoreCommand = (names: readonly string[], options: Request):
   gdf(['restore', ...names, ...toGdfArguments({ all: names.length === 0, ...options })].join(' '));
 
 /** Rebuilds a batch's command without `--dry-run` and `--yes`. */
-export const rebuildBatchCommand = ({ names, fresh, region, request: { requestedBy, ...request } }: Batch): Advice =>
-  buildRestoreCommand(names, { fresh, ...request, region, by: requestedBy });
+export const rebuildBatchCommand = ({ names, region, request: { requestedBy, ...request } }: Batch): Advice =>
+  buildRestoreCommand(names, { ...request, region, by: requestedBy });
 
 export const getRowNames = (rows: readonly Pick<BatchRow, 'name'>[]): readonly string[] => rows.map(({ name }) => name);

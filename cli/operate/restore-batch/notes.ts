@@ -67,7 +67,7 @@ const summariseFirstLine = (page: ComposedPage, { ok, needsCutover }: BatchRow):
   return ok && (clients.state === 'unaffected' || (needsCutover && clients.state === 'unchecked')) ? caveats : [line];
 };
 
-/** Collects the commands suggested by the caches' pages and moves. */
+/** Collects the commands suggested by the caches' pages and rows. */
 export const listRowSuggestions = (
   session: BatchPrintOptions,
   rows: readonly BatchRow[],
@@ -93,13 +93,8 @@ const mergeCommands = (request: PageRequest, rows: readonly BatchRow[]): Advice 
 };
 
 /** Suggests the commands that move clients to clusters that were created without a cutover. */
-export const listCutoverSuggestions = (
-  { all, fresh }: Batch,
-  rows: readonly BatchRow[],
-): readonly SuggestedCommand[] => {
-  const heading = fresh
-    ? 'If your writers have remained stopped, move the clients after the restores finish'
-    : 'To move the clients, if losing the writes since the backups is acceptable';
+export const listCutoverSuggestions = ({ all }: Batch, rows: readonly BatchRow[]): readonly SuggestedCommand[] => {
+  const heading = 'To move the clients, if losing the writes since the backups is acceptable';
   const groups = Map.groupBy(
     rows,
     ({ region, isEmpty = false, isIsolated = false }) => `${region} ${isEmpty} ${isIsolated}`,
@@ -109,7 +104,7 @@ export const listCutoverSuggestions = (
     const accept = isEmpty || isIsolated;
     // `--all` skips a cache that has recovered in the meantime. However, `--accept` must apply only to the
     // clusters that need it.
-    const canUseAll = all && !fresh && !accept && groups.size === 1;
+    const canUseAll = all && !accept && groups.size === 1;
     const purpose = isEmpty ? 'To move the clients to the empty clusters, if losing all keys is acceptable' : heading;
     return [
       isIsolated ? `${purpose}, once your applications can reach the isolated network ${acceptCaveat}` : purpose,

@@ -15,7 +15,6 @@ import { warning } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { type Batch, type BatchRow, buildSkippedRow } from './batch.ts';
 import { withEarlierReports } from './earlier-runs.ts';
-import { planMove } from './move-row.ts';
 import { buildFollowPlan, planRestore } from './restore-row.ts';
 import { type Candidate, selectForBatch } from './select.ts';
 
@@ -72,7 +71,7 @@ const performDryRun = async (session: Session, batch: Batch, candidate: Candidat
   const { name } = candidate.state;
   try {
     const row = await Promise.race([
-      batch.fresh ? planMove(session, batch, candidate.state) : planRestore(session, batch, candidate),
+      planRestore(session, batch, candidate),
       pause(session, maxDryRunMs).then(() =>
         buildSkippedRow(name, `the dry run took more than ${formatDuration(maxDryRunMs)}`),
       ),

@@ -2,9 +2,11 @@ import type { Config } from '../../../functions/contract/config.ts';
 import { names as machines } from '../../../functions/contract/names.ts';
 import type { ProposedCutover } from '../../../functions/paging/lead/split-warning.ts';
 import { getOfferedCutover } from '../../../functions/paging/lead/split-warning.ts';
+import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { openSession } from '../../aws/session.ts';
 import { selectCaches } from '../../config/datastores.ts';
 import { readSplitWarning } from '../../inspect/services/read-split-warning.ts';
+import { formatForTerminal } from '../../output/format-advice.ts';
 import { createPrompter } from '../../output/prompts.ts';
 import { requireRegionOf } from '../../output/require-one-of.ts';
 import { terminal } from '../../output/terminal.ts';
@@ -25,7 +27,7 @@ import { runBatch } from './run-batch.ts';
 import { suggestCacheStatus } from './select.ts';
 
 /**
- * Restores, moves or tests several caches with regular runs, after showing the dry runs and prompting once. No state is
+ * Restores or tests several caches with regular runs, after showing the dry runs and prompting once. No state is
  * stored, and a repeated command finds the runs that an earlier one started. Returns the exit status.
  */
 export const restoreBatch = async (batch: Batch): Promise<number> => {
@@ -61,15 +63,23 @@ export const restoreBatch = async (batch: Batch): Promise<number> => {
   return printSummary(results, summariseBatchResults(session, batch, results));
 };
 
+/** Throws `UsageError` with the `gdf move` command for these caches, because `--fresh` would leave datastores behind. */
+export const rejectFreshBatch = async (batch: Batch): Promise<never> => {
+  const { names, region = 'REGION', request } = batch;
+  const move = gdfMoveCommand(names, { region, reason: request.reason, by: request.requestedBy, dryRun: true });
+  const command = formatForTerminal(await openSession(batch), move);
+  throw new UsageError(`--fresh applies to a single cache. To move several to another Region, run: ${command}`);
+};
+
 /** The caches whose clients the batch would move. A skipped cache stays where it is. */
 const getBatchCutover = (batch: Batch, plans: readonly BatchRow[]): ProposedCutover => {
   const mode = getBatchMode(batch);
   const rows = plans.filter(({ run, isIsolated }) =>
-    mode === 'restore' ? run && !isIsolated : run && (mode === 'existing' || mode === 'fresh'),
+    mode === 'restore' ? run && !isIsolated : run && mode === 'existing',
   );
   return {
     moves: new Map(rows.flatMap(({ name, region }) => (region === undefined ? [] : [[name, region] as const]))),
-    outage: mode === 'fresh' ? undefined : getOfferedCutover(...rows.flatMap(({ page }) => page ?? [])).outage,
+    outage: getOfferedCutover(...rows.flatMap(({ page }) => page ?? [])).outage,
   };
 };
 
@@ -83,15 +93,12 @@ const withoutStaleAdvice = (row: BatchRow): BatchRow =>
     : row;
 
 const checkBatch = (batch: Batch): void => {
-  const { fresh, region, request } = batch;
+  const { request } = batch;
   const singleCacheOption = ['backup', 'clusterId', 'nodeType'].find((member) => request[member] !== undefined);
   if (singleCacheOption)
     throw new UsageError(
       `${toOptionName(singleCacheOption)} applies to a single cache: specify only that cache, or omit the option`,
     );
-  // Without a Region, repeating the command would move every cache to its other cluster.
-  if (fresh && region === undefined)
-    throw new UsageError('--fresh moves several caches to one Region: specify it with --region');
   checkRestoreOptions(batch);
 };
 

@@ -79,9 +79,7 @@ const buildFailedRow = ({ name, region, id }: BatchRow, error: unknown): BatchRo
 const phaseTexts: readonly (readonly [Phase, string])[] = [
   ['waiting', 'Not started'],
   ['starting', 'May have started'],
-  ['backingUp', 'Stopped before the restore'],
   ['restoring', 'The run will continue without gdf'],
-  ['movingClients', 'The clients may have moved'],
   ['ended', 'Finished'],
 ];
 
@@ -96,7 +94,6 @@ const formatInterruptedLines = (
   const states = phaseTexts.flatMap(([phase, text]) =>
     listNamesInPhase(phase).length > 0 ? `${text}: ${listNamesInPhase(phase).join(', ')}.` : [],
   );
-  if (batch.fresh) states.push('No more clients will be moved until you run gdf again. Keep your writers stopped.');
   if (!batch.request.test)
     return [...states, ...formatSuggestions(session, [['To resume', rebuildBatchCommand(batch)]])];
   // Repeating the same command would rerun the completed tests, and AWS charges for each one.

@@ -49,7 +49,7 @@ export const selectForBatch = (batch: Batch, candidate: Candidate): Selection =>
   const mode = getBatchMode(batch);
   if (mode === 'test') return batch.all && batch.region && !isTestedInRegion(cache, batch.region) ? 'omit' : 'dryRun';
   if (sourceDatastore !== undefined) return batch.all ? 'omit' : 'dryRun';
-  return mode === 'fresh' ? selectForMove(batch, candidate) : selectForRestore(batch, candidate);
+  return selectForRestore(batch, candidate);
 };
 
 const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
@@ -158,31 +158,4 @@ const describeStrandedClients = (state: CacheState): Advice => {
     line,
     clients.state === 'served' && caveats.length > 0 ? joinAdvice(caveats, ' ') : line,
   );
-};
-
-/** The target is a Region, so repeating the command never moves a cache twice. */
-const selectForMove = ({ all, region = '' }: Batch, { state, batchStates }: Candidate): Selection => {
-  const { name, cache } = state;
-  if (all && !(region in cache.replicationGroups)) return 'omit';
-  if (findCurrentCluster(state)?.region === region) {
-    const suggestions = [suggestCacheStatus(state)];
-    if (findCacheOutage(state)) return buildSkippedRow(name, 'it is not accepting writes', { suggestions });
-    // The Region that could not be read may have a newer parameter.
-    const unreadableRegion = findUnreadableRegion(state);
-    return unreadableRegion
-      ? buildSkippedRow(name, `${unreadableRegion} could not be read`, { suggestions })
-      : buildUnchangedRow(state, 'already there');
-  }
-  // A user who is failing caches back does not expect other caches to leave their home Region.
-  const isFailback = batchStates.some((item) => item.sourceDatastore === undefined && item.cache.home === region);
-  if (!all || !isFailback || cache.home === region) return 'dryRun';
-  return {
-    ...buildUnchangedRow(state, `not moved: its home Region is ${cache.home}`),
-    suggestions: [
-      [
-        'To move a cache out of its home Region, specify it by name',
-        gdfCommand('restore', name, { fresh: true, region }),
-      ],
-    ],
-  };
 };

@@ -58,7 +58,7 @@ const terminalReporter: Reporter = {
 };
 
 /** Validates the Region that the user specified, if any. Throws `UsageError` if the cache cannot move there. */
-export const resolveRequestedRegion = (
+const resolveRequestedRegion = (
   { config, flags }: Session,
   { name, cache, region }: Pick<Move, 'name' | 'cache'> & Pick<RunOptions, 'region'>,
 ): Region | undefined => {

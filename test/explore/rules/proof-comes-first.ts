@@ -1,4 +1,4 @@
-import { deletedByWordsIn, deletionsIn, hasCreatedCluster, hasPlannedRow, saysUnproven } from '../readings/words.ts';
+import { deletedByWordsIn, deletionsIn, hasCreatedCluster, saysUnproven } from '../readings/words.ts';
 import { type Finding, formatStoryTime, isUnproven, type Story, snapshotsBetween } from '../story.ts';
 import { type Text, textsOf } from './texts.ts';
 
@@ -40,7 +40,7 @@ const advisesDeletion: Check = (text, story) => {
 };
 
 const startsMove: Check = (text) =>
-  text.line?.includes('--fresh') && (text.shared ? hasPlannedRow(text) : text.status === 0 || hasCreatedCluster(text))
+  text.line?.includes('--fresh') && (text.status === 0 || hasCreatedCluster(text))
     ? 'a planned move starts'
     : undefined;
 

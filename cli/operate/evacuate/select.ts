@@ -1,24 +1,7 @@
 import type { Region } from '../../../functions/contract/region.ts';
-import type { CallResult, GroupView } from '../../../functions/ports.ts';
-import type { DatastoreContext } from '../../../functions/state/observation.ts';
-import { getReportedPrimary } from '../../../functions/state/roles.ts';
 import type { ActiveRun } from '../../runs/active-run.ts';
+import { type DatastoreState, listReportedPrimaries } from '../failover/datastore-state.ts';
 import type { EvacuationRequest } from './request.ts';
-
-/** The location of a datastore's primary and the runs in progress for it. */
-export interface DatastoreState extends Omit<DatastoreContext, 'localRegion'> {
-  /** The Global Datastore as reported by each Region that was queried. */
-  readonly groups: ReadonlyMap<Region, CallResult<GroupView>>;
-  readonly runs: readonly ActiveRun[];
-}
-
-/**
- * Lists the Regions that any response reports as the primary. There is exactly one, unless no Region responds or the
- * responses disagree. Pure.
- */
-export const listReportedPrimaries = (groups: Iterable<CallResult<GroupView>>): readonly Region[] => [
-  ...new Set([...groups].flatMap((group) => getReportedPrimary(group) ?? [])),
-];
 
 /** Whether the primary is known to be in a Region other than `from`. Pure. */
 export const hasLeft = (from: Region, primaries: readonly Region[]): boolean =>
