@@ -32,8 +32,7 @@ export const addFailoverStacks = (scope: Construct, input: Config): readonly Sta
       description: props.description,
       // CloudFormation propagates a stack's tags to all of its resources.
       tags: listUntaggableTypes(region).length > 0 ? undefined : config.tags,
-      // CloudFormation's 1 MB limit includes indentation. With indentation, the documented number of datastores might
-      // not fit.
+      // CloudFormation's 1 MB limit includes indentation.
       suppressTemplateIndentation: true,
     });
 

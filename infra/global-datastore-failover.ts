@@ -15,6 +15,7 @@ import { createChecksStoppedAlarm } from './constructs/alarms/checks-stopped.ts'
 import { createPageAction } from './constructs/alarms/common.ts';
 import { addApproval, hasApproval } from './constructs/approval.ts';
 import { Backups } from './constructs/backups.ts';
+import { validateCapacity } from './constructs/capacity.ts';
 import { addDashboard } from './constructs/dashboard.ts';
 import { GameDays, hasGameDays } from './constructs/game-days.ts';
 import { createGrants } from './constructs/grants/all-grants.ts';
@@ -22,7 +23,6 @@ import { Journal } from './constructs/journal.ts';
 import { addBackupsOnlyMonitors, addFailoverMonitors } from './constructs/monitors.ts';
 import { exportOwnership } from './constructs/ownership.ts';
 import { applyPlatformSettings } from './constructs/platform.ts';
-import { validatePolicySizes } from './constructs/policy-sizes.ts';
 import type { RegionContext } from './constructs/region-context.ts';
 import { listLocalCaches, listLocalDatastores } from './constructs/region-context.ts';
 import { hasRestart, Restart } from './constructs/restart.ts';
@@ -106,7 +106,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
       vpcConfig,
     };
     applyPlatformSettings(this, context);
-    validatePolicySizes(this);
+    validateCapacity(this, context, (stack, trial) => new GlobalDatastoreFailover(stack, id, { config: trial }));
     exportOwnership(this, context);
     if (config.compact) new Shared(this, context);
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Config } from '../functions/contract/config.ts';
 import { loadCdk } from './load-cdk.ts';
-import { assertTemplateSizes, explainSizeError, NotSynthesised } from './not-synthesised.ts';
+import { NotSynthesised } from './not-synthesised.ts';
 
 /** A single listener removes all temporary folders, because Node warns about more than ten listeners. */
 const temporaryFolders: string[] = [];
@@ -29,10 +29,10 @@ export const synthesise = async (config: Config, outdir: string = temporaryAssem
     const disabledFeatures = { analyticsReporting: false, builtinCloudFormationValidation: false, treeMetadata: false };
     const app = new App({ outdir, ...disabledFeatures });
     withoutStderr(() => addFailoverStacks(app, config));
-    assertTemplateSizes(withoutStderr(() => app.synth()));
+    withoutStderr(() => app.synth());
     return outdir;
   } catch (cause) {
-    const [reason] = String(explainSizeError(cause, config) ?? Object(cause).message).split('\n');
+    const [reason] = String(Object(cause).message).split('\n');
     throw new NotSynthesised(`the configuration does not synthesise: ${reason}`, { cause });
   } finally {
     Error.stackTraceLimit = stackTraceLimit;

@@ -92,7 +92,7 @@ export type ConfigInput = {
   logRetention?: number | undefined;
   /**
    * The Global Datastores, keyed by a name such as `sessions`. The name appears in the datastore's parameters, alarms
-   * and runs. Each Region supports about 39 datastores, or about 35 with game days.
+   * and runs. With `compact`, a Region usually supports at least 25 datastores and backed-up caches together.
    */
   datastores: Record<string, DatastoreInput>;
   /**

@@ -1,6 +1,7 @@
 import type * as z from 'zod';
 import { checkBackups } from './backup-checks.ts';
 import { BackedUpCache } from './backups.ts';
+import { countByRegion, maxCachesPerRegion, splitGuide, usualCapacity } from './capacity.ts';
 import { Config, type ConfigInput, Datastore } from './config.ts';
 import { type ConfigScope, checkDatastore } from './config-checks.ts';
 import {
@@ -67,8 +68,7 @@ const findInconsistencies = (input: unknown, invalid: readonly z.core.$ZodIssue[
   const validDatastores = listValidEntries(getProperty(input, 'datastores'), Datastore);
   const backups = listValidEntries(getProperty(input, 'backups'), BackedUpCache);
   const countProblems = [
-    ...checkCount(validDatastores, 'datastores'),
-    ...checkCount(backups, 'backups'),
+    ...checkCount(validDatastores, backups),
     ...checkServiceCount([...validDatastores, ...backups].map(([, cache]) => cache)),
   ];
   // The other checks compare every pair of caches, which is slow if there are thousands.
@@ -94,42 +94,16 @@ const findInconsistencies = (input: unknown, invalid: readonly z.core.$ZodIssue[
 const mayHideCache = (invalid: readonly z.core.$ZodIssue[]): boolean =>
   invalid.some(({ path: [setting] }) => setting === undefined || setting === 'datastores' || setting === 'backups');
 
-/**
- * A stack can have at most 500 resources. Each datastore uses nine, and this limit leaves room for the optional
- * resources.
- */
-export const maxDatastores = 40;
+type NamedCaches = readonly (readonly [string, Pick<Datastore, 'replicationGroups'>])[];
 
-/**
- * Without `compact`, the simplest cache uses four of the 500 resources, and a stack with caches has an overhead of 161.
- * Synthesis finds the exact limit, but takes minutes for hundreds of caches.
- */
-export const maxBackups = 84;
-
-const limits = {
-  datastores: {
-    max: maxDatastores,
-    expected: (region: string): string =>
-      `no more datastores in ${region} than fit in its stack (about 39, or 35 with game days)`,
-  },
-  backups: {
-    max: maxBackups,
-    expected: (region: string): string =>
-      `no more caches in ${region} than fit in its stack (about 55): move the rest to a separate, named deployment`,
-  },
-};
-
-const checkCount = (
-  caches: readonly (readonly [string, Pick<Datastore, 'replicationGroups'>])[],
-  setting: keyof typeof limits,
-): readonly ConfigProblem[] => {
-  const { max, expected } = limits[setting];
-  const members = caches.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups));
-  return [...new Set(members)]
-    .map((region) => ({ region, count: members.filter((memberRegion) => memberRegion === region).length }))
-    .filter(({ count }) => count > max)
-    .map(({ region, count }) => ({ path: [setting], expected: expected(region), actual: String(count) }));
-};
+const checkCount = (datastores: NamedCaches, backups: NamedCaches): readonly ConfigProblem[] =>
+  countByRegion([...datastores, ...backups].map(([, cache]) => cache))
+    .filter(({ count }) => count > maxCachesPerRegion)
+    .map(({ region, count }) => ({
+      path: [backups.length > datastores.length ? 'backups' : 'datastores'],
+      expected: `no more datastores and caches in ${region} than fit in one stack (${usualCapacity}: see ${splitGuide})`,
+      actual: String(count),
+    }));
 
 /**
  * Two datastores that share one of these values would overwrite each other's published endpoint or promote each other's

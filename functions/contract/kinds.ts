@@ -57,16 +57,9 @@ export const getBackupKind = ({ backups = {} }: Config, backup: string): Kind | 
   return cache && getKindTraits(cache).restoredAs;
 };
 
-/**
- * Whether the password in a Region's secret is tested in advance. Without a user group, it becomes the restored
- * cluster's AUTH token. The test requires extra permissions, which may not fit in a full stack from an earlier release
- * that uses user groups. Such stacks never contain a serverless cache.
- */
-export const isPasswordTested = (cache: BackedUpCache, region: string): boolean => {
-  const [{ auth }, restore] = [cache.access, cache.restore[region]];
-  if (auth === 'none' || !('secret' in auth) || !restore) return false;
-  return !restore.userGroups || !getKindTraits(cache).hasNodes;
-};
+/** Whether a restore in this Region depends on the password in its secret, which is therefore tested in advance. */
+export const isPasswordTested = ({ access: { auth }, restore }: BackedUpCache, region: string): boolean =>
+  auth !== 'none' && 'secret' in auth && restore[region] !== undefined;
 
 /**
  * The key of the file that records that a restore or test has loaded this cache's data. It is stored next to the backups,

@@ -7,8 +7,6 @@ import type { Region } from './region.ts';
  */
 export const variables = {
   journalTable: 'JOURNAL_TABLE',
-  /** The journal, for a function that may use its record of incidents only in a stack with room for the grant. */
-  incidentTable: 'INCIDENT_TABLE',
   topicArn: 'TOPIC_ARN',
   pagerTopicArn: 'PAGER_TOPIC_ARN',
   chatTopicArn: 'CHAT_TOPIC_ARN',

@@ -43,14 +43,15 @@ export class Workflow extends Construct {
         conditions: { StringEquals: { 'aws:SourceAccount': context.config.account } },
       }),
     });
-    role.addToPolicy(
+    role.addToPrincipalPolicy(
       new PolicyStatement({
         sid: 'RunTasks',
         actions: ['lambda:InvokeFunction'],
         resources: tasks.map(([, task]) => task.functionArn),
       }),
     );
-    for (const { because: _, ...statement } of page?.statements ?? []) role.addToPolicy(new PolicyStatement(statement));
+    for (const { because: _, ...statement } of page?.statements ?? [])
+      role.addToPrincipalPolicy(new PolicyStatement(statement));
     acknowledgeWildcard(role, {
       resources: ['*'],
       reason: 'Step Functions requires * to deliver logs and X-Ray traces.',

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import type { Cluster } from '../../cli/setup/account/inventory.ts';
 import { chooseAuthSetting } from '../../cli/setup/draft/auth-setting.ts';
+import { checkCapacity } from '../../cli/setup/draft/check-capacity.ts';
 import { composeBackups } from '../../cli/setup/draft/compose-backups.ts';
 import { composeConfig } from '../../cli/setup/draft/compose-config.ts';
-import { findCapacityProblem, isNearCapacity } from '../../cli/setup/draft/config-problems.ts';
 import { formatInitCommand, parseInitOptions } from '../../cli/setup/draft/init-options.ts';
 import { explainChoices } from '../../cli/setup/init/choices.ts';
 import { generateConfigFile } from '../../cli/setup/init/config-text.ts';
@@ -33,23 +33,12 @@ const draftOf = (caches: ReturnType<typeof cachesOf>, datastores = 0) =>
   );
 
 test.each([
-  ['84 caches', undefined, draftOf(cachesOf(84))],
-  ['39 datastores', undefined, draftOf([], 39)],
-  [
-    '100 caches in two pairs of Regions',
-    undefined,
-    draftOf([...cachesOf(50), ...cachesOf(50, {}, ['eu-west-1', 'eu-west-2'])]),
-  ],
+  ['12 caches', undefined, draftOf(cachesOf(12))],
   ['120 caches', home, draftOf(cachesOf(120))],
-  ['70 datastores', home, draftOf([], 70)],
-  ['60 caches and 35 datastores', home, draftOf(cachesOf(60), 35)],
-  ['100 caches with one recovery Region', away, draftOf([...cachesOf(50), ...cachesOf(50, {}, ['eu-west-1', away])])],
-])('with %s, the Region that has too many is %s', (_, region, draft) => {
-  expect(findCapacityProblem(draft)?.match(/us-\w+-\d/)?.[0]).toBe(region);
-});
-
-test('between the documented capacity and the hard limit, the caches may or may not fit', () => {
-  expect([55, 56, 84, 85].filter((count) => isNearCapacity(draftOf(cachesOf(count))))).toEqual([56, 84]);
+  ['60 caches and 45 datastores', home, draftOf(cachesOf(60), 45)],
+  ['120 caches with one recovery Region', away, draftOf([...cachesOf(60), ...cachesOf(60, {}, ['eu-west-1', away])])],
+])('with %s, the Region that has too many is %s, without a synthesis', async (_, region, draft) => {
+  expect((await checkCapacity(draft)).problem?.match(/us-\w+-\d/)?.[0]).toBe(region);
 });
 
 test.each([

@@ -119,8 +119,8 @@ test.each<[string, object, object?]>([
 
 test('too many caches for one stack are rejected in each Region that exceeds the limit', () => {
   const others = ['us-west-2', 'eu-west-1'];
-  expect(() => defineConfig(cheapCaches(84, others))).not.toThrow();
-  expect(() => defineConfig(cheapCaches(85, others))).toThrow(
-    /^backups: expected no more caches in us-east-1 than fit in its stack \(about 55\): move the rest to a separate, named deployment, got 85$/,
+  expect(() => defineConfig(cheapCaches(100, others))).not.toThrow();
+  expect(() => defineConfig(cheapCaches(101, others))).toThrow(
+    /^backups: expected no more datastores and caches in us-east-1 than fit in one stack \(usually at least 25 with compact: see docs\/deployments.md#split-a-deployment\), got 101$/,
   );
 });

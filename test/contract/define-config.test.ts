@@ -261,9 +261,9 @@ test('with the longest datastore name, every derived name stays within the limit
 });
 
 test('too many datastores for one stack are rejected before synthesis', () => {
-  expect(() => manyDatastores(40)).not.toThrow();
-  expect(() => manyDatastores(41)).toThrow(
-    /^datastores: expected no more datastores in us-east-1 than fit .* got 41$/m,
+  expect(() => manyDatastores(100)).not.toThrow();
+  expect(() => manyDatastores(101)).toThrow(
+    /^datastores: expected no more datastores and caches in us-east-1 than fit .* got 101$/m,
   );
 });
 

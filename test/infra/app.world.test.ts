@@ -5,6 +5,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { listExceededLimits, listLoadedModules } from '../../bench/bundles.ts';
 import { deployedFunctions } from '../../bench/deployments.ts';
+import demo from '../../failover.config.ts';
 import { functionCode } from '../../infra/constructs/files.ts';
 import { readAssembly } from '../../sandbox/cloudformation.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
@@ -76,15 +77,13 @@ test('an app stages the code once per configuration, together with that configur
   expect(configs.map(({ name }) => name).sort()).toEqual(['one', 'two']);
 });
 
-test('too many datastores for one stack stop the app with one line and status 2', () => {
-  // The demo's one datastore and one cache already exceed a limit of 50 resources.
-  const context = { '@aws-cdk/core:stackResourceLimit': 50, 'aws:cdk:bundling-stacks': [] };
-  const { status, stderr } = app('.', {
-    CDK_OUTDIR: path.join(at, 'small.out'),
-    CDK_CONTEXT_JSON: JSON.stringify(context),
-  });
-  const why =
-    /^failover\.config\.ts: datastores and backups: expected no more than fit .*: \d+ is greater than allowed maximum of 50$/;
+test('a stack that does not fit stops the app with one line and status 2', () => {
+  const crowded = `import { defineConfig } from './functions/contract/define-config.ts';
+    export default defineConfig(${JSON.stringify({ ...demo, pageTo: Array.from({ length: 500 }, (_, index) => `${index}@example.com`) })});`;
+  writeFileSync(path.join(at, 'failover.config.ts'), crowded);
+  const context = JSON.stringify({ 'aws:cdk:bundling-stacks': [] });
+  const { status, stderr } = app(at, { CDK_OUTDIR: path.join(at, 'crowded.out'), CDK_CONTEXT_JSON: context });
+  const why = /^failover\.config\.ts: us-east-1: 1 datastore and 1 cache do not fit in one stack\. .*500 resources.*$/;
   expect([status, stderr.trim()]).toEqual([2, expect.stringMatching(why)]);
 });
 

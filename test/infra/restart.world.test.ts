@@ -3,7 +3,6 @@ import demo from '../../failover.config.ts';
 import { toItem } from '../../functions/aws/items.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { restartKey } from '../../functions/contract/restarts.ts';
-import { explainSizeError } from '../../infra/not-synthesised.ts';
 import { holdersIn } from './holder.ts';
 import { memberStack } from './synthesised.ts';
 import { demoTemplates, grantsIn, stackOf } from './templates.ts';
@@ -106,14 +105,7 @@ test('services whose names are too long for the Restart role produce a one-line 
   }));
   const sessions = { ...demo.datastores.sessions, ecsServices: { 'us-west-2': long } };
   const config = defineConfig({ ...demo, datastores: { sessions } } as never);
-  const synthesisError = (): string | undefined => {
-    try {
-      return void memberStack(config, 'us-west-2');
-    } catch (error) {
-      return explainSizeError(error, config);
-    }
-  };
-  expect(synthesisError()).toMatch(
-    /^ecsServices: expected fewer, or shorter names\. \S+RestartRole: a role can have 10 .*$/,
+  expect(() => memberStack(config, 'us-west-2')).toThrow(
+    /^us-west-2: .* 10 managed policies, and Restart needs \d+\. Its policies list every service in ecsServices\.[^\n]*$/,
   );
 });

@@ -37,6 +37,9 @@ export const synthesise = (config: Config): ReadonlyMap<string, SynthesisedStack
 /** Synthesises only one member Region's stack. */
 export const memberStack = (config: Config, region: string): SynthesisedStack => {
   const env = { account: config.account, region };
-  const add = (app: App) => new GlobalDatastoreFailover(new Stack(app, 'Member', { env }), 'Failover', { config });
+  const add = (app: App) =>
+    new GlobalDatastoreFailover(new Stack(app, 'Member', { env, suppressTemplateIndentation: true }), 'Failover', {
+      config,
+    });
   return stackOf(templatesOf(add), 'Member');
 };

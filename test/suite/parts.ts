@@ -106,6 +106,8 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   'gdf deploy and gdf destroy against a mock. Each deployment synthesises its stacks.': ['test/cli/deploy.test.ts'],
   'Slow validators of the templates, and the largest deployments.': [
     'test/infra/app.world.test.ts',
+    'test/infra/capacity.world.test.ts',
+    'test/cli/capacity.world.test.ts',
     'test/infra/cfn-lint.world.test.ts',
     'test/infra/limits.world.test.ts',
     'test/infra/valid.world.test.ts',

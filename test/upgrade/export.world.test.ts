@@ -13,7 +13,7 @@ import { runGdf } from '../cli/run-gdf.ts';
 import { pathOf } from '../support/path-of.ts';
 import { pluginsForTofu, providersIn } from '../support/plugins-for-tofu.ts';
 import { skipped, withRelease } from './played.ts';
-import { releasedCheckout } from './released.ts';
+import { newestRelease, releasedCheckout } from './released.ts';
 
 /* Terraform destroys a resource whose address disappears, and replaces one whose name or Region changes. */
 
@@ -32,7 +32,7 @@ const exportAll = async (): Promise<void> => {
     writeFileSync(inRoot(`${folder}.json`), JSON.stringify(content));
     return ['export', '--config', inRoot(`${folder}.json`), '--to', inRoot(folder)];
   };
-  const gdf = path.join(releasedCheckout('0.5.0'), 'cli/main.ts');
+  const gdf = path.join(releasedCheckout(newestRelease), 'cli/main.ts');
   await run(process.execPath, [gdf, ...exportTo('release', config)], { env: offline });
   for (const [folder, content] of Object.entries(upgrades)) {
     cpSync(inRoot('release'), inRoot(folder), { recursive: true });
@@ -45,7 +45,7 @@ const exportOnce = (): Promise<void> => {
   return exported;
 };
 
-withRelease(`an export over one from 0.5.0 keeps its stack and bucket blocks${skipped}`, async () => {
+withRelease(`an export over one from ${newestRelease} keeps its stack and bucket blocks${skipped}`, async () => {
   await exportOnce();
   const [before, ...after] = folders.map((folder) => ({
     blocks: readFileSync(inRoot(folder, moduleFile), 'utf8').match(

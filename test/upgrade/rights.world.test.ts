@@ -5,11 +5,12 @@ import { deployAssembly, readAssembly } from '../../sandbox/cloudformation.ts';
 import type { PolicyDocument } from '../../sandbox/iam/policy.ts';
 import type { Iam } from '../../sandbox/iam.ts';
 import { getCloudAssembly } from '../../sandbox/world.ts';
+import { usualConfig } from '../infra/usual-config.ts';
 import { configOf } from '../simulation/assembly/shapes.ts';
 import { targetsForTest } from '../support/deploy-targets.ts';
 import { manyDatastores } from '../support/many-datastores.ts';
 import { skipped, withRelease } from './played.ts';
-import { releasedAssembly } from './released.ts';
+import { newestRelease, releasedAssembly } from './released.ts';
 import { LiveStack } from './stack-update.ts';
 
 /* Checks what the roles allow after each operation in a simulated stack update. No functions run. */
@@ -24,7 +25,7 @@ const large = {
 const config = withService(large, 'catalog');
 
 const synthesise = async () => ({
-  release: releasedAssembly('0.5.0', config),
+  release: releasedAssembly(newestRelease, config),
   plain: await getCloudAssembly(config),
   compact: await getCloudAssembly({ ...config, compact: true }),
 });
@@ -48,12 +49,22 @@ withRelease.each([
   },
 );
 
-withRelease(
-  `no function lacks a permission while an upgrade replaces wildcards with longer lists${skipped}`,
-  async () => {
-    const listed = { ...manyDatastores(11, { nameLength: 14, plainParameters: true }), compact: true };
-    const [from, to] = [releasedAssembly('0.6.0', listed), await getCloudAssembly(listed)];
+withRelease.each([
+  [1, 1],
+  [2, 5],
+  [13, 12],
+])(
+  `an upgrade of a compact stack with %i datastores and %i caches interrupts no permission and deletes nothing${skipped}`,
+  async (datastores, caches) => {
+    const compact = usualConfig({ datastores, caches }, 'iam');
+    const [from, to] = [releasedAssembly(newestRelease, compact), await getCloudAssembly(compact)];
     for (const reversed of [false, true]) expect(await findPermissionGaps(from, { to, reversed })).toEqual([]);
+    const { stacks } = await deployed(from);
+    const deleted: string[] = [];
+    for (const stack of stacks)
+      for await (const { action, resource } of stack.update(readAssembly(to), { reversed: false }))
+        if (action === 'delete') deleted.push(resource.logicalId);
+    expect(deleted).toEqual([]);
   },
 );
 
@@ -100,12 +111,29 @@ const findPermissionGaps = async (
       for (const [id, permissions] of listPermissionsByResource(stack, iam)) {
         if (checked.get(id) === permissions || gaps.has(id)) continue;
         checked.set(id, permissions);
-        const lost = [...(before.get(id) ?? [])].find((right) => after.get(id)?.has(right) && !permissions.has(right));
+        const [old = new Set<string>(), next = new Set<string>()] = [before.get(id), after.get(id)];
+        const lost = [...old, ...next].find(
+          (right) => !covers(permissions, right) && covers(old, right) && covers(next, right),
+        );
         if (lost) gaps.set(id, `${id} lacks ${lost} after ${action} ${resource.logicalId}`);
       }
   }
   expect(rolesIn(iam)).toEqual(rolesIn(fresh.iam));
   return [...gaps.values()];
+};
+
+const patternsIn = new WeakMap<object, readonly RegExp[]>();
+
+/** A list of resources can replace a pattern, so a permission also counts if a pattern matches it. */
+const covers = (permissions: ReadonlySet<string>, right: string): boolean => {
+  if (permissions.has(right)) return true;
+  const patterns =
+    patternsIn.get(permissions) ??
+    [...permissions]
+      .filter((each) => each.includes('*') && !each.includes(' if '))
+      .map((each) => new RegExp(`^${each.replace(/[^\w *]/g, '\\$&').replaceAll('*', '\\S*')}$`));
+  patternsIn.set(permissions, patterns);
+  return patterns.some((pattern) => pattern.test(right));
 };
 
 const rolesIn = (iam: Iam) =>

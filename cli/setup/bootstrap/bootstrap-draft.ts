@@ -6,7 +6,7 @@ import { terminal } from '../../output/terminal.ts';
 import { mergeRepeatedLines, warning } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import type { NamedCache } from '../account/cache-hosts.ts';
-import { findCapacityProblem } from '../draft/config-problems.ts';
+import { checkCapacity } from '../draft/check-capacity.ts';
 import type { Draft } from '../draft/draft-config.ts';
 import { findNameConflicts } from '../draft/read-protected.ts';
 import type { Tags } from '../stacks/code-bucket.ts';
@@ -37,7 +37,7 @@ interface Input {
 
 /** Asks for passwords and consent, and shows what the draft needs. Read-only. Throws `UsageError`. */
 export const showBootstrapPlan = async (aws: Aws, input: Input): Promise<BootstrapPlan> => {
-  assertDeployable(input.draft);
+  await assertDeployable(input.draft);
   const context = createContext(aws, input.draft);
   const plan = await planBootstrap(context, input);
   await assertKeepsDeployedCopies(context, plan);
@@ -106,7 +106,7 @@ const listEmptySecrets = ({ passwords }: BootstrapPlan): readonly string[] => {
 };
 
 /** Nothing is created for a configuration that could not be deployed. */
-const assertDeployable = ({ config, caches, nearbyCaches }: Draft): void => {
+const assertDeployable = async ({ config, caches, nearbyCaches }: Draft): Promise<void> => {
   const unassigned = caches.find(({ recoveryRegion }) => recoveryRegion === undefined);
   if (unassigned)
     throw new UsageError(
@@ -114,7 +114,7 @@ const assertDeployable = ({ config, caches, nearbyCaches }: Draft): void => {
     );
   if (config.account === initPlaceholder)
     throw new UsageError('the account ID could not be read: resolve the warning above');
-  const problem = findCapacityProblem(config) ?? findNameConflicts(nearbyCaches, config)[0];
+  const problem = (await checkCapacity(config)).problem ?? findNameConflicts(nearbyCaches, config)[0];
   if (problem !== undefined) throw new UsageError(problem);
 };
 

@@ -19,7 +19,7 @@ export interface BootstrapStack {
   readonly name: string;
   readonly deployed: Resources;
   readonly planned: Resources;
-  /** The stack's own tags, which CloudFormation copies to its resources. 0.7.0 rejects a template that has them. */
+  /** The stack's own tags, which CloudFormation copies to its resources. The template does not contain them. */
   readonly deployedTags: Tags;
   readonly plannedTags: Tags;
   /** The physical ID of each deployed resource, by logical ID. */

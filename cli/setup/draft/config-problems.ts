@@ -1,8 +1,7 @@
 import type { ConfigInput } from '../../../functions/contract/config.ts';
 import { maxLines } from '../../../functions/contract/config-problem.ts';
-import { defineConfig, InvalidConfig, maxBackups, maxDatastores } from '../../../functions/contract/define-config.ts';
+import { defineConfig, InvalidConfig } from '../../../functions/contract/define-config.ts';
 import { initPlaceholder } from '../../../functions/contract/placeholders.ts';
-import { stackCapacity } from '../../../infra/not-synthesised.ts';
 import { gdf } from '../../output/programs.ts';
 import { shellQuote } from '../../output/text.ts';
 import { regionPlaceholder } from './compose-backups.ts';
@@ -13,8 +12,8 @@ import { formatConfigOption, formatInitCommand, type InitRequest, isJsonFile } f
  * in the file. Pure.
  */
 export const listConfigProblems = (config: ConfigInput, request: InitRequest): readonly string[] => {
-  const firstProblem = findCapacityProblem(config) ?? findMissingRegion(config, request);
-  if (firstProblem) return [firstProblem];
+  const missingRegion = findMissingRegion(config, request);
+  if (missingRegion) return [missingRegion];
   const problems = validate(config);
   const entries = Object.entries({ ...config.datastores, ...config.backups });
   const incompleteEntries = [
@@ -31,38 +30,6 @@ export const listConfigProblems = (config: ConfigInput, request: InitRequest): r
     ...problems.slice(0, maxLines).filter((line) => !line.includes(initPlaceholder)),
   ];
 };
-
-/** The fewest of a stack's 500 resources that each part uses, which is with `compact`. */
-const minResources = { shared: 100, datastore: 7, cache: 3 };
-
-/** Explains in one line that a Region has more caches than can fit in its stack. Accepts placeholders. Pure. */
-export const findCapacityProblem = (config: ConfigInput): string | undefined => {
-  const { shared, datastore, cache } = minResources;
-  const full = countCachesByRegion(config).find(
-    ({ datastores, backups }) =>
-      datastores > maxDatastores || backups > maxBackups || shared + datastores * datastore + backups * cache > 500,
-  );
-  return (
-    full &&
-    `the ${full.datastores + full.backups} caches in ${full.region} do not fit in one deployment. Split them into groups of about ${stackCapacity.backups} backed-up caches or ${stackCapacity.datastores} Global Datastores: ${gdf} init NAME... --deployment NAME`
-  );
-};
-
-/** Whether the stacks fit only with some names and settings, so that it takes a synthesis to know. Pure. */
-export const isNearCapacity = (config: ConfigInput): boolean =>
-  findCapacityProblem(config) === undefined &&
-  countCachesByRegion(config).some(
-    ({ datastores, backups }) => datastores / stackCapacity.datastores + backups / stackCapacity.backups > 1,
-  );
-
-const countCachesByRegion = ({ regions, datastores, backups = {} }: ConfigInput) =>
-  regions
-    .filter((region) => region !== regionPlaceholder)
-    .map((region) => {
-      const count = (caches: typeof datastores | typeof backups): number =>
-        Object.values(caches).filter(({ replicationGroups }) => region in replicationGroups).length;
-      return { region, datastores: count(datastores), backups: count(backups) };
-    });
 
 const findMissingRegion = ({ backups = {} }: ConfigInput, request: InitRequest): string | undefined => {
   const names = Object.entries(backups).flatMap(([name, cache]) =>

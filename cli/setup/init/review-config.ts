@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import type { ConfigInput } from '../../../functions/contract/config.ts';
 import type { Aws } from '../../aws/connect-to-aws.ts';
 import { describeReadFailures } from '../account/read-failures.ts';
+import { type CapacityCheck, checkCapacity } from '../draft/check-capacity.ts';
 import { listConfigProblems } from '../draft/config-problems.ts';
 import type { Draft } from '../draft/draft-config.ts';
 import type { InitRequest } from '../draft/init-options.ts';
@@ -26,6 +27,7 @@ interface FinalConfig {
 export interface Review extends FinalConfig {
   /** What the user must change in the file. */
   readonly problems: readonly string[];
+  readonly capacity: CapacityCheck;
   /** The missing security group rules, and whether every group could be checked. */
   readonly rules: { readonly lines: readonly string[]; readonly isComplete: boolean };
   readonly missingRules: readonly MissingRule[];
@@ -38,8 +40,9 @@ export const reviewConfig = async (aws: Aws, { request, draft, config }: FinalCo
   warn(describeReadFailures(firewall.readFailures, draft.target));
   // A dry run leaves an existing file in place, so a suggested command must write another.
   const to = request.dryRun && existsSync(request.to) ? 'new.config.ts' : request.to;
+  const capacity = await checkCapacity(config);
   const problems = [
-    ...listConfigProblems(config, { ...request, to }),
+    ...(capacity.problem ? [capacity.problem] : listConfigProblems(config, { ...request, to })),
     ...findNameConflicts(draft.nearbyCaches, config),
     ...listOpenChoices(config, { ...draft, datastores: draft.found }),
   ];
@@ -48,6 +51,7 @@ export const reviewConfig = async (aws: Aws, { request, draft, config }: FinalCo
     draft,
     config,
     problems,
+    capacity,
     rules: findMissingRules(connections, firewall),
     missingRules: listMissingRules(connections, firewall),
   };

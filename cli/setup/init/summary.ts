@@ -9,7 +9,6 @@ import { gdf, packageRoot } from '../../output/programs.ts';
 import { terminal } from '../../output/terminal.ts';
 import { compact, type Line, warning } from '../../output/text.ts';
 import { isListed } from '../draft/choose-services.ts';
-import { isNearCapacity } from '../draft/config-problems.ts';
 import { formatConfigOption, formatInitCommand, isJsonFile } from '../draft/init-options.ts';
 import { printList, warn } from '../draft/messages.ts';
 import { formatProtectionTable } from '../draft/overview.ts';
@@ -63,14 +62,14 @@ const formatRules = ({ config, request, missingRules }: Review): readonly Line[]
   ];
 };
 
-const listCaveats = ({ config, draft, request }: Review): readonly string[] => {
+const listCaveats = ({ capacity, config, draft, request }: Review): readonly string[] => {
   const unlisted = draft.clients.filter((client) => !isListed(client));
   const count = new Set(unlisted.map((client) => `${client.region} ${formatServiceName(client)}`)).size;
   const unproven = Object.entries(config.backups ?? {}).flatMap(([name, cache]) =>
     getKindTraits(cache).requiresRestoreTest ? name : [],
   );
   return [
-    isNearCapacity(config) &&
+    capacity.isUnknown &&
       `This many caches may not fit in one deployment. To check the completed file: ${gdf} validate${formatConfigOption(request)}`,
     count > 0 &&
       `${count} ECS ${count === 1 ? 'service' : 'services'} will not be restarted when an endpoint changes. The comments say what to change.`,

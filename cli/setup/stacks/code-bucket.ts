@@ -81,7 +81,7 @@ const createBucket = async (client: S3Client, { bucket, target, tags }: Omit<Upl
   });
 };
 
-/** Undefined if the read is denied, which must not fail the deployment: a role for 0.7.0 did not need the permission. */
+/** Undefined if the read is denied, which must not fail the deployment, because only the tags depend on it. */
 const readTags = async (client: S3Client, { bucket, target }: BucketAddress): Promise<Tags | undefined> => {
   try {
     const command = new GetBucketTaggingCommand({ Bucket: bucket, ExpectedBucketOwner: target.account });

@@ -84,7 +84,7 @@ const listWithEvidence = async (
   });
 };
 
-/** If the other Region does not respond, or a large stack may not query it, the task's dry run finds the writes. */
+/** If the other Region does not respond, the task's dry run finds the writes. */
 const hasOldClusterInUse = async (
   { functions, journal }: RemainingPorts,
   { region }: RegionSettings,

@@ -30,7 +30,7 @@ const maxJournalWaitMs = 1000;
 /** For a step of a workflow, which sends each page only once. */
 export const pager: Adapter<Pager> = (runtime) => connect(runtime, { store: incidentStore, isScheduled: false });
 
-/** For `JudgeGameDay`, which can use the record of incidents only in a stack with room. */
+/** For `JudgeGameDay`, which can use the record of incidents only with `pager`. */
 export const gameDayPager: Adapter<Pager> = (runtime) =>
   connect(runtime, { store: optionalIncidentStore, isScheduled: false });
 
@@ -42,7 +42,7 @@ export const scheduledPager: Adapter<Pager> = (runtime) =>
 export const putOnlyPager: Adapter<Pager> = (runtime) =>
   connect(runtime, { store: putOnlyIncidentStore, isScheduled: true });
 
-/** For `Restart`, which can use the record of incidents only in a stack with room. */
+/** For `Restart`, which can use the record of incidents only with `pager`. */
 export const restartPager: Adapter<Pager> = (runtime) =>
   connect(runtime, { store: optionalIncidentStore, isScheduled: true });
 

@@ -52,7 +52,7 @@ const restoreGroups = (context: RegionContext, targets: RestoreTargets): Grant =
     sid: 'RestoreClusters',
     actions: withTags('CreateReplicationGroup'),
     resources: [
-      ...listTestClusters(context, (cache) => !isServerless(cache)).named.flatMap(getClusterAndNodeArns),
+      ...listTestClusters(context, (cache) => !isServerless(cache)).flatMap(getClusterAndNodeArns),
       ...targets.flatMap(({ id, settings }) => [
         ...getClusterAndNodeArns(id),
         ...(settings.subnetGroup ? [arn.cacheSetting('subnetgroup', settings.subnetGroup)] : []),
@@ -72,14 +72,13 @@ const restoreGroups = (context: RegionContext, targets: RestoreTargets): Grant =
  */
 const restoreServerless = (context: RegionContext, targets: RestoreTargets): Grant => {
   const arn = createArnBuilder(context);
-  const ids = [...listTestClusters(context, isServerless).named, ...targets.map(({ id }) => id)];
+  const ids = [...listTestClusters(context, isServerless), ...targets.map(({ id }) => id)];
   const users = new Set(targets.flatMap(({ settings }) => settings.userGroups ?? '*'));
   return combineGrants(
     grant({
       sid: 'RestoreServerlessCaches',
       actions: withTags('CreateServerlessCache'),
       resources: ids.map((id) => arn.serverlessCache(id, context.region)),
-      because: 'With many caches, one pattern matches their test caches.',
     }),
     grant({
       sid: 'UseInServerlessCaches',

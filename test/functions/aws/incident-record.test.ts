@@ -58,8 +58,9 @@ test.each([
   expect(await listKeys()).toEqual(keys);
 });
 
-test('a function whose stack has no room for the grant has no record', async () => {
+test('a function that gets the grant only with a pager has no record without one', async () => {
   const { world } = await setUp();
-  const withGrant = { ...world, settings: { ...world.settings, incidentTable: 'journal' } };
-  expect([optionalIncidentStore(world), optionalIncidentStore(withGrant)]).toEqual([undefined, expect.anything()]);
+  const storeWith = (pager: boolean) =>
+    optionalIncidentStore({ ...world, settings: { ...world.settings, config: { ...world.settings.config, pager } } });
+  expect([storeWith(false), storeWith(true)]).toEqual([undefined, expect.anything()]);
 });

@@ -71,7 +71,7 @@ const homesOf = (shape: Shape): Readonly<Record<string, Member>> => {
   };
 };
 
-/** The manual supports 39 datastores. Scenarios use a third of that, because all 39 would take three times as long. */
+/** A stack fits 39 of these simple datastores. Scenarios use a third of that, because all 39 would take three times as long. */
 const countOf: Readonly<Partial<Record<Shape, number>>> = { many: 13, most: 39 };
 
 /**

@@ -12,7 +12,7 @@ import { listVariables } from './variables.ts';
 
 /**
  * Generates the module for Terraform 1.2 or later, and OpenTofu. Without variables, it has only the stacks and their
- * code. It is one file, so that an export by an older version replaces all of it. Pure.
+ * code. It is one file, so that the next export replaces all of it. Pure.
  */
 export const generateTerraformModule = (config: Config, stacks: readonly ExportedStack[]): string =>
   [
