@@ -3,6 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Config } from '../../functions/contract/config.ts';
+import { hasDatastores } from '../../functions/contract/protected-caches.ts';
+import type { Settings } from '../../functions/contract/settings.ts';
 import { temporaryAssembly } from '../../infra/synthesise.ts';
 import { type Code, loadHandlers } from '../simulation/functions/handlers.ts';
 
@@ -59,8 +61,26 @@ const extract = (release: Release, { folder, pathspec }: Record<'folder' | 'path
 export const releasedFunctions = (release: Release): URL =>
   pathToFileURL(`${extract(release, { folder: 'functions', pathspec: 'functions' })}/functions/`);
 
-export const releasedHandlers = (release: Release): Promise<ReadonlyMap<string, Code>> =>
-  loadHandlers(new URL('handlers/', releasedFunctions(release)));
+/** A release's handlers, with the settings that its `gdf init` and its stacks add to today's. */
+export const releasedHandlers = async (release: Release): Promise<ReadonlyMap<string, Code>> => {
+  const handlers = await loadHandlers(new URL('handlers/', releasedFunctions(release)));
+  const adapt = (code: Code): Code => ({
+    inWorld: (runtime) => code.inWorld({ ...runtime, settings: toReleasedSettings(runtime.settings) }),
+  });
+  return new Map([...handlers].map(([name, code]) => [name, adapt(code)]));
+};
+
+const toReleasedSettings = (settings: Settings): Settings => {
+  const config = toReleasedConfig(settings.config);
+  return { ...settings, config, ...(config.pager && { incidentTable: settings.journalTable }) };
+};
+
+/** Adds the settings that `gdf init` of the newest release writes, and this version no longer has. */
+export const toReleasedConfig = (config: Config): Config => ({
+  ...config,
+  ...(config.pager && { fewerWakes: 'grouped', wakeOnCompositeAlarms: false }),
+  ...(!hasDatastores(config) && { backupsOnly: true }),
+});
 
 /** All of a release's files. They run with the currently installed packages. */
 export const releasedCheckout = (release: Release): string =>

@@ -10,7 +10,7 @@ import { configOf } from '../simulation/assembly/shapes.ts';
 import { targetsForTest } from '../support/deploy-targets.ts';
 import { manyDatastores } from '../support/many-datastores.ts';
 import { skipped, withRelease } from './played.ts';
-import { newestRelease, releasedAssembly } from './released.ts';
+import { newestRelease, releasedAssembly, toReleasedConfig } from './released.ts';
 import { LiveStack } from './stack-update.ts';
 
 /* Checks what the roles allow after each operation in a simulated stack update. No functions run. */
@@ -57,7 +57,7 @@ withRelease.each([
   `an upgrade of a compact stack with %i datastores and %i caches interrupts no permission and deletes nothing${skipped}`,
   async (datastores, caches) => {
     const compact = usualConfig({ datastores, caches }, 'iam');
-    const [from, to] = [releasedAssembly(newestRelease, compact), await getCloudAssembly(compact)];
+    const [from, to] = [releasedAssembly(newestRelease, toReleasedConfig(compact)), await getCloudAssembly(compact)];
     for (const reversed of [false, true]) expect(await findPermissionGaps(from, { to, reversed })).toEqual([]);
     const { stacks } = await deployed(from);
     const deleted: string[] = [];
