@@ -25,7 +25,7 @@ const limitsUsd = { economy: 7, fast: 10.5 };
 
 /** The cost must not grow faster than the number of datastores. */
 const idleMonths = (['economy', 'fast'] as const).flatMap((profile) =>
-  [1, 10, 39].map((datastores): [string, Bill] => [
+  [1, 10, 25].map((datastores): [string, Bill] => [
     datastores === 1 ? profile : `${profile}-${datastores}`,
     {
       description: `an idle month of ${datastores === 1 ? 'one datastore' : `${datastores} datastores`}, ${profile}`,

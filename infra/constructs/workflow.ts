@@ -84,8 +84,7 @@ export class Workflow extends Construct {
 }
 
 /**
- * Above this count, a template can approach its 1 MB limit, so the definition's white space and comments are removed to
- * make room for the exports.
+ * Above this count, a template can approach its 1 MB limit, so the definition's white space and comments are removed.
  */
 const maxCachesWithIndentation = 20;
 

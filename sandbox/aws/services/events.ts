@@ -16,8 +16,7 @@ export interface Pattern {
   readonly [member: string]: readonly ValueMatcher[] | Pattern;
 }
 
-/** In a `wildcard`, `*` matches any text. Only templates from earlier releases use wildcards. */
-type ValueMatcher = string | { readonly prefix: string } | { readonly suffix: string } | { readonly wildcard: string };
+type ValueMatcher = string | { readonly prefix: string } | { readonly suffix: string };
 
 /** An `AWS::Events::Rule` on the default bus. Each matching event invokes the function. */
 interface Rule {
@@ -50,8 +49,6 @@ const isDefaultBus = ({ EventBusName = 'default' }: PutEventsRequestEntry): bool
 const matchesValue = (value: unknown, matcher: ValueMatcher): boolean => {
   if (Array.isArray(value)) return value.some((item) => matchesValue(item, matcher));
   if (typeof matcher === 'string' || typeof value !== 'string') return value === matcher;
-  if ('wildcard' in matcher)
-    return new RegExp(`^${matcher.wildcard.replaceAll(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`).test(value);
   return 'prefix' in matcher ? value.startsWith(matcher.prefix) : value.endsWith(matcher.suffix);
 };
 
