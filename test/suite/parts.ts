@@ -76,6 +76,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   'An upgrade in place. Each synthesises the stacks of a release, and those of today in both layouts.': [
     'test/upgrade/export.world.test.ts',
     'test/upgrade/in-place.world.test.ts',
+    'test/upgrade/region-by-region.world.test.ts',
     'test/upgrade/rights.world.test.ts',
   ],
   "The runbook's commands for the AWS CLI. Each starts the CLI many times, against real servers.": [

@@ -21,6 +21,7 @@ import type { Iam } from '../../sandbox/iam.ts';
 
 const [role, policy, managedPolicy] = ['AWS::IAM::Role', 'AWS::IAM::Policy', 'AWS::IAM::ManagedPolicy'];
 const lambdaFunction = 'AWS::Lambda::Function';
+const alarmActions = ['AlarmActions', 'OKActions', 'InsufficientDataActions'];
 
 /**
  * The changes that are simulated. Before you add one, make sure that the type's schema does not list it under
@@ -36,8 +37,8 @@ const updatable: Readonly<Record<string, readonly string[]>> = {
   'AWS::StepFunctions::StateMachine': ['DefinitionString'],
   'AWS::Events::Rule': ['Description', 'EventPattern'],
   'AWS::Scheduler::Schedule': ['Target'],
-  'AWS::CloudWatch::Alarm': ['AlarmDescription', 'Dimensions'],
-  'AWS::CloudWatch::CompositeAlarm': ['AlarmDescription', 'AlarmRule'],
+  'AWS::CloudWatch::Alarm': ['AlarmDescription', 'Dimensions', 'WarmUpConfiguration', ...alarmActions],
+  'AWS::CloudWatch::CompositeAlarm': ['AlarmDescription', 'AlarmRule', ...alarmActions],
   'AWS::CloudWatch::Dashboard': ['DashboardBody'],
 };
 
