@@ -49,6 +49,16 @@ const isHourly = (call: Entry): boolean =>
   (call.name === 'monitoring:GetMetricData' && JSON.stringify(call.detail?.input ?? '').includes(metrics.namespace)) ||
   (call.name === 'dynamodb:GetItem' && JSON.stringify(call.detail?.input ?? '').includes('note#rehearsed'));
 
+/** Every five minutes, an invocation also reads the `checks-stopped` alarms of two Regions, and a note for each. */
+const ALARM_FORWARDING_READS = 4;
+
+const isAlarmForwarding = ({ detail }: Entry): boolean => /checks[- ]stopped/.test(JSON.stringify(detail?.input ?? ''));
+
+const countReads = (calls: readonly Entry[]): number => {
+  const reads = calls.filter(isRead);
+  return reads.length - Math.min(reads.filter(isAlarmForwarding).length, ALARM_FORWARDING_READS);
+};
+
 /**
  * The number of reads per datastore that can vary between passes, depending on the lock, the intent and the published
  * record. Before each change, a pass reads the automation switch and the members that the record points to.
@@ -123,14 +133,14 @@ export const l05: Checker = {
     const completePasses = successfulPasses
       .filter(readsAllSources)
       .filter((calls) => calls[0] && wasNetworkHealthy(record, calls[0].at) && coversAllDatastores(record, calls));
-    const baselineReads = Math.min(...completePasses.map((calls) => calls.filter(isRead).length));
+    const baselineReads = Math.min(...completePasses.map(countReads));
     const limit = Math.min(
       baselineReads + READ_TOLERANCE * Object.keys(record.config.datastores).length,
       getMaxCalls(record),
     );
     return listPasses(record).flatMap((calls) => {
       const [first] = calls;
-      const reads = withoutPolling(calls).filter(isRead).length;
+      const reads = countReads(withoutPolling(calls));
       if (!first || (reads <= limit && calls.length <= getMaxCalls(record))) return [];
       const message = `a Reconcile pass in ${first.region} at ${formatRunTime(record, first.at)} made ${calls.length} calls, including ${reads} successful reads; the limits are ${getMaxCalls(record)} and ${limit}`;
       return [{ id: 'L5', at: first.at, message, entries: [first] }];

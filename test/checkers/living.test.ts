@@ -74,6 +74,11 @@ const turn = (invocation: string, reads: number, outcome = 'OK'): Entry[] =>
     called(1, sources[index] ?? 'dynamodb:GetItem', { by: 'Reconcile', invocation, outcome }),
   );
 
+const alarmReads = (invocation: string, length: number): Entry[] => {
+  const detail = { by: 'Reconcile', invocation, outcome: 'OK', input: { AlarmNames: ['failover-checks-stopped'] } };
+  return Array.from({ length }, () => called(1, 'monitoring:DescribeAlarms', detail));
+};
+
 const gaveUp = (waitedMs: number): Entry =>
   entry(64, 'given-up', 'elasticache:DescribeReplicationGroups', {
     region: east,
@@ -142,6 +147,12 @@ testViolations([
     [...turn('a', 11), ...turn('b', 21), ...polls('b', 12)],
     'including 24 successful reads',
   ],
+  [
+    'L5',
+    'a fifth read for stopped checks',
+    [...turn('a', 11), ...turn('b', 23), ...alarmReads('b', 5)],
+    'including 24',
+  ],
   ['L5', 'endless retries', [...turn('a', 11), ...turn('b', 200, 'ThrottlingException')], 'made 200 calls'],
   ['L6', 'a long wait for one call', [gaveUp(20_000)], 'waited 20000 ms for elasticache:DescribeReplicationGroups'],
   ['L6', 'a long step while a Region is unreachable', assesses(30_000), 'while us-east-1 was unreachable'],
@@ -180,6 +191,7 @@ testNonViolations([
     'a few more reads, and retries',
     [...turn('a', 11), ...turn('b', 21), ...turn('b', 40, 'ThrottlingException')],
   ],
+  ['L5', 'the four reads for stopped checks', [...turn('a', 11), ...turn('b', 23), ...alarmReads('b', 4)]],
   ['L5', 'a turn that repairs, and then waits', [...turn('a', 11), ...turn('b', 21), ...polls('b', 9)]],
   [
     'L5',

@@ -53,16 +53,15 @@ test('gdf does not start a run for an undeployed datastore, because the failed r
 });
 
 test.each([
-  ['asks', []],
-  [undefined, [{ topic: 'over', at: instant(now + 1000) }]],
-])('an approval request blocks gdf evacuate only until its outage is resolved: %s', async (state, told) => {
+  ['asks', {}],
+  [undefined, { mootAt: instant(now + 1000) }],
+])('an approval request blocks gdf evacuate only until its outage is resolved: %s', async (state, obsolete) => {
   const owner = arnOf('run-1');
   const asked = { action: 'promote', datastore: 'sessions', target: west, epoch: 2, waives: [], lossBoundMs: 0 };
   const Item = toItem({
     datastore: 'sessions',
-    claim: claimBy(owner, { yielding: true }),
+    claim: claimBy(owner, { yielding: true, ...obsolete }),
     approval: { owner, asked, askedAt: instant(now), expiresAt: '2999-01-01T00:00:00.000Z' },
-    outage: { since: instant(now), told, revision: 1 },
   });
   const { world } = frontWorld([
     scripted('dynamodb', 'GetItem', [() => ({ Item })]),

@@ -7,7 +7,7 @@ import { unzipConfig } from '../../cli/setup/stacks/stack-config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { usualConfig } from '../infra/usual-config.ts';
 import { cheapCaches } from '../support/cheap-caches.ts';
-import { cache, home, init, serverless, subnets, toAway } from './mock-account.ts';
+import { away, cache, datastore, home, init, serverless, subnets, toAway } from './mock-account.ts';
 import { runGdf } from './run-gdf.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'gdf-capacity-'));
@@ -31,14 +31,15 @@ test('gdf export rejects a configuration that does not fit, and writes nothing',
 /** Their drafts have placeholders for the recovery network and the passwords. */
 const accountWith = (count: number) => {
   const password = { TransitEncryptionEnabled: true, AuthTokenEnabled: true };
-  const caches = Array.from({ length: count - 1 }, (_, index) => cache(`c${index}`.padEnd(24, 'x'), password));
-  return { regions: { [home]: [...caches, serverless('carts'), subnets('caches')] } };
+  const datastores = Array.from({ length: count - 2 }, (_, index) => datastore(`d${index}`.padEnd(24, 'x'), password));
+  const members = [...datastores.flat(), subnets('caches')];
+  return { regions: { [home]: [...members, cache('catalog', password), serverless('carts')], [away]: members } };
 };
 
 test('gdf init says how many of the caches fit', async () => {
   const { status, err } = await init(accountWith(50), toAway);
   expect(unwrap(err)).toMatch(
-    /50 caches do not fit in one stack\. .* About \d\d caches fit\. .* init NAME\.\.\. --deployment NAME/,
+    /48 datastores and 2 caches do not fit in one stack\. .* About \d\d datastores and .* fit\. .* init NAME\.\.\. --deployment NAME/,
   );
   expect(status).toBe(1);
 });
@@ -47,7 +48,7 @@ test('gdf init --bootstrap creates nothing for caches that do not fit', async ()
   const actions = new Set<string>();
   const intercept = ({ action }: { action: string }) => void actions.add(action);
   const { status, err, written } = await init({ ...accountWith(50), intercept }, [...toAway, '--bootstrap', '--yes']);
-  expect([status, written, unwrap(err)]).toEqual([2, undefined, expect.stringContaining('50 caches do not fit')]);
+  expect([status, written, unwrap(err)]).toEqual([2, undefined, expect.stringContaining('2 caches do not fit')]);
   expect([...actions].filter((action) => /^(Create|Put|Update)/.test(action))).toEqual([]);
 });
 

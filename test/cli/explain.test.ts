@@ -106,7 +106,6 @@ test.each([
   ['InvalidGlobalReplicationGroupStateFault', ['Another error']],
   ['Lambda.ServiceException', ['Another error']],
   ['fence', ['failover, switchover, fence']],
-  ['refuge', ['refuge']],
   ['rejoined', ['After it is over']],
 ])('gdf explain %s prints %j', (typed, expected) => {
   expect(titles(typed)).toEqual(expected);

@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, jest, test } from '@jest/globals';
+import { simulatedConfigPath } from '../../cli/aws/sandbox.ts';
 import { formatSessionFlags } from '../../cli/aws/session.ts';
 import { program } from '../../cli/commands/program.ts';
 import { formatPagingTest } from '../../cli/operate/trial/test-paging.ts';
@@ -20,6 +21,7 @@ import { argumentsOf, parseOnly } from './parse-only.ts';
 /** A fake Step Functions that records what gdf tries to start, and rejects it. */
 const started: { stateMachineArn: string; name: string; input: string }[] = [];
 const server = createServer(async (request, response) => {
+  if (request.url === simulatedConfigPath) return void response.end(JSON.stringify({ config, written: '' }));
   const body = await text(request);
   if (String(request.headers['x-amz-target']).endsWith('StartExecution')) started.push(JSON.parse(body));
   response.writeHead(400, { connection: 'close' }).end('{"__type": "StateMachineDoesNotExist"}');

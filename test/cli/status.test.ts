@@ -185,7 +185,6 @@ test('gdf status does not suggest responding to a request that operators were to
     claim: { owner: 'run', since: at(-90), yielding: true },
     approval: { owner: 'run', askedAt: at(-90), expiresAt: at(600), asked: { action: 'promote' } },
   };
-  const outage = { since: at(-120), servedSince: at(-60), told: [{ topic: 'over', at: at(-10) }], revision: 1 };
   const withIncident = (incident: object) =>
     shown({ regions: [reportOf(east), { ...reportOf(west), incident: answered(incident) } as RegionStatus] });
   expect(withIncident(asking)).toContain('gdf approve');
@@ -193,7 +192,7 @@ test('gdf status does not suggest responding to a request that operators were to
     (region) => ({ ...reportOf(region), incident: answered(asking) }) as RegionStatus,
   );
   expect(shown({ regions: bothRequestApproval })).toContain('approve sessions --region REGION');
-  expect(withIncident({ ...asking, outage })).toContain('Nothing to do');
+  expect(withIncident({ ...asking, claim: { ...asking.claim, mootAt: at(-10) } })).toContain('Nothing to do');
 });
 
 test('gdf status does not show an outage before the first check', () => {

@@ -299,8 +299,6 @@ test.each<[kind: string, what: string, ...told: StoryOverrides[]]>([
   ['advice to delete the cache in use', 'even a rollback says so', unproven, inUse, rollback, saying(withSnapshot)],
   ['a planned move starts', 'the cache is unproven', unproven, moved('gdf restore --fresh')],
   ['nothing', 'that cache is proven', proven, moved('gdf restore --fresh')],
-  ['a planned move starts', '--all moves an unproven cache', unproven, inTable('gdf restore --all --fresh', 'passed')],
-  ['nothing', '--all moves only others', unproven, inTable('gdf restore --all --fresh', 'already there')],
   ['gdf ready passes, and does not say "unproven"', 'there is no proof', unproven, ready()],
   ['nothing', 'it says so', unproven, ready(formatUntestedWarning('catalog'))],
   ['a proof, and no run has loaded the data', 'no test ran', serverless({ provenAt: minute })],

@@ -38,8 +38,8 @@ test('with too many managed policies, the number that is said to fit does so in 
 
 test('the number that is said to fit is that of the fullest Region, which need not be the first to be rejected', () => {
   const synth = (caches: number) => () => synthesise(defineConfig(cheapCaches(caches)));
-  const message = rejectionOf(synth(90));
-  expect(message).toContain('us-east-1: 90 caches do not fit');
+  const message = rejectionOf(synth(100));
+  expect(message).toContain('us-east-1: 100 caches do not fit');
   const count = Number(/[Aa]bout (\d+) caches fit/.exec(message)?.[1]);
   expect(synth(count)).not.toThrow();
   expect(synth(count + 1)).toThrow(/^us-west-2: /);

@@ -100,9 +100,7 @@ test('the report of a sandbox run is marked as such, however gdf was pointed to 
 });
 
 test("gdf proxy writes this repository's scripts and warns about unconnected VPCs", async () => {
-  // gdf init omitted the setting because this account already has a deployment.
-  write('proxy.config.ts', read('failover.config.ts').replace(/^ *policy: /m, 'announcePrimary: true, $&'));
-  const { out, err } = await start(`${gdf} proxy --config proxy.config.ts --to proxy --json`, inAccount).ended;
+  const { out, err } = await start(`${gdf} proxy --to proxy --json`, inAccount).ended;
   for (const [name, text] of generateProxyFiles(JSON.parse(out))) expect(read(`proxy/${name}`)).toBe(text);
   expect(err).toContain('does not set reachesOthers in us-east-1 and us-west-2');
   expect(err).toContain('only if announcePrimary is deployed');

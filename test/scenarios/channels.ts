@@ -31,7 +31,7 @@ export const channels: readonly Scenario[] = [
   {
     name: 'pager-is-woken-and-resolved',
     about:
-      'A Region with a primary and a backed-up cache goes down. The pager receives the approval request, the outages and the alarms, and each incident is resolved once operators have acted and the Region has recovered.',
+      "A Region with a primary and a backed-up cache goes down. The pager receives the approval request and the cache's outage, and each incident is resolved once operators have acted and the Region has recovered.",
     ...world,
     policy: { automation: 'approve' },
     play: async (stage) => {
@@ -42,7 +42,6 @@ export const channels: readonly Scenario[] = [
       await untilPaged(stage, 'ALARM: catalog');
       await stage.advance(minute);
       expectSame('open in the outage', open(stage).toSorted(), [
-        `${preferred} failover-sessions-primary-down`,
         `${preferred} failover/catalog/${preferred}/ALARM`,
         `${preferred} failover/sessions/${preferred}/APPROVE`,
       ]);
@@ -85,7 +84,8 @@ export const channels: readonly Scenario[] = [
         { channel: 'pager', subscriptions: 1 },
         { channel: 'chat', subscriptions: 0 },
       ]);
-      expectSame('open after the test', open(stage).length, 1);
+      // One test page, and one test of a composite alarm.
+      expectSame('open after the test', open(stage).length, 2);
     },
     expect: { promotions: 0, pages: ['TEST: paging in us-west-2'] },
   },

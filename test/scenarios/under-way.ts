@@ -55,7 +55,7 @@ export const activity: readonly Scenario[] = [
       });
       await expectGdfOutput(stage, `gdf switchover --region ${home}`, {
         status: 0,
-        words: /the game day will not pass/,
+        words: /the game day will end without passing/,
       });
       await untilPaged(stage, 'Run the game day again', 3 * minute);
     },

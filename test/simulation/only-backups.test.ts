@@ -6,10 +6,10 @@ import type { SimulatedWorld } from './world.ts';
 
 const away = 'us-west-2';
 
-/** The messages that CloudWatch has sent to the pager about `caches-unwatched`, as `<Region> <state>`. */
+/** The messages that CloudWatch has sent to any topic about `caches-unwatched`, as `<Region> <state>`. */
 const pagesOf = ({ history }: SimulatedWorld): readonly string[] =>
   history.entries
-    .filter(({ kind, name }) => kind === 'notice' && name === deploymentNames(unnamedDeployment).pagerTopic)
+    .filter(({ kind }) => kind === 'notice')
     .filter(({ detail }) =>
       String(detail?.subject).includes(deploymentNames(unnamedDeployment).operationAlarm('caches-unwatched')),
     )

@@ -63,7 +63,11 @@ export const observationGrants = (context: RegionContext) => {
       grant({
         sid: 'AskAboutStoppedChecks',
         actions: ['lambda:InvokeFunction'],
-        resources: context.config.pager ? [arn.function(deploymentNames(context.config).reconcile, watchedRegion)] : [],
+        // `NudgeOthers` already covers a Region that shares a datastore.
+        resources:
+          context.config.pager && !listPeerRegions(context).includes(watchedRegion)
+            ? [arn.function(deploymentNames(context.config).reconcile, watchedRegion)]
+            : [],
       }),
     ),
     invokeWitness: grant({

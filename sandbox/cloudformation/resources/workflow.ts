@@ -83,7 +83,6 @@ const ValueMatcher = z.union([
   z.string(),
   z.strictObject({ prefix: z.string() }),
   z.strictObject({ suffix: z.string() }),
-  z.strictObject({ wildcard: z.string() }),
 ]);
 const EventPattern: z.ZodType<Pattern> = z.record(
   z.string(),

@@ -78,7 +78,7 @@ test.each<[topic: string | undefined, what: string, AppliedPass, outage?: Outage
   [
     'held',
     'the approval request belongs to an outage that has ended',
-    lost(journal({ ...asking.incident, outage: over(paged('over', 400)) })),
+    lost(journal({ ...asking.incident, claim: claimBy('run-1', { yielding: true, mootAt: at(400) }) })),
   ],
   [undefined, 'NotAMember was paged during this outage', notAMember(500)],
   ['held', 'NotAMember was paged before this outage', notAMember(700)],
