@@ -7,7 +7,7 @@ import { unzipConfig } from '../../cli/setup/stacks/stack-config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { usualConfig } from '../infra/usual-config.ts';
 import { cheapCaches } from '../support/cheap-caches.ts';
-import { away, cache, datastore, home, init, serverless, subnets, toAway } from './mock-account.ts';
+import { away, datastore, home, init, serverless, subnets, toAway } from './mock-account.ts';
 import { runGdf } from './run-gdf.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'gdf-capacity-'));
@@ -28,18 +28,21 @@ test('gdf export rejects a configuration that does not fit, and writes nothing',
   expect([status, existsSync(to)]).toEqual([2, false]);
 });
 
-/** Their drafts have placeholders for the recovery network and the passwords. */
+/** As many datastores as caches. Their drafts have placeholders for the recovery network and the passwords. */
 const accountWith = (count: number) => {
   const password = { TransitEncryptionEnabled: true, AuthTokenEnabled: true };
-  const datastores = Array.from({ length: count - 2 }, (_, index) => datastore(`d${index}`.padEnd(24, 'x'), password));
+  const datastores = Array.from({ length: count }, (_, index) => datastore(`d${index}`, password));
+  const caches = Array.from({ length: count }, (_, index) => serverless(`c${index}`));
   const members = [...datastores.flat(), subnets('caches')];
-  return { regions: { [home]: [...members, cache('catalog', password), serverless('carts')], [away]: members } };
+  return { regions: { [home]: [...members, ...caches], [away]: members } };
 };
 
+const options = ['--all', ...toAway];
+
 test('gdf init says how many of the caches fit', async () => {
-  const { status, err } = await init(accountWith(50), toAway);
+  const { status, err } = await init(accountWith(45), options);
   expect(unwrap(err)).toMatch(
-    /48 datastores and 2 caches do not fit in one stack\. .* About \d\d datastores and .* fit\. .* init NAME\.\.\. --deployment NAME/,
+    /45 datastores and 45 caches do not fit in one stack\. .* About \d\d datastores and .* fit\. .* init NAME\.\.\. --deployment NAME/,
   );
   expect(status).toBe(1);
 });
@@ -47,13 +50,13 @@ test('gdf init says how many of the caches fit', async () => {
 test('gdf init --bootstrap creates nothing for caches that do not fit', async () => {
   const actions = new Set<string>();
   const intercept = ({ action }: { action: string }) => void actions.add(action);
-  const { status, err, written } = await init({ ...accountWith(50), intercept }, [...toAway, '--bootstrap', '--yes']);
-  expect([status, written, unwrap(err)]).toEqual([2, undefined, expect.stringContaining('2 caches do not fit')]);
+  const { status, err, written } = await init({ ...accountWith(45), intercept }, [...options, '--bootstrap', '--yes']);
+  expect([status, written, unwrap(err)]).toEqual([2, undefined, expect.stringContaining('45 caches do not fit')]);
   expect([...actions].filter((action) => /^(Create|Put|Update)/.test(action))).toEqual([]);
 });
 
 test('gdf init says nothing about the capacity if synthesis shows that the caches fit', async () =>
-  expect(unwrap((await init(accountWith(26), toAway)).err)).not.toMatch(/not fit/));
+  expect(unwrap((await init(accountWith(14), options)).err)).not.toMatch(/not fit/));
 
 test.each([
   ['40 datastores', tooLarge],

@@ -9,6 +9,7 @@ import { found } from './found.ts';
 import { foundInCaches } from './found-in-caches.ts';
 import { foundInIncidents } from './found-in-incidents.ts';
 import { openStories } from './open.ts';
+import { isDelayedSwitch } from './pager.ts';
 import { configIn, play, type World } from './play.ts';
 import { rarePages } from './rare-pages.ts';
 import { offersIn } from './readings/offers.ts';
@@ -180,7 +181,7 @@ test.each<[string, World, StoryClass, readonly Step[]]>([
   const lastsMinutes = storyClass === 'ordinary' ? 12 : 23;
   const run = await play({ automation: 'approve', steps, lastsMinutes }, world);
   expect(listKinds(judge(run, storyClass))).toEqual([]);
-  const silent = { ...run, stories: run.stories.map((story) => ({ ...story, alerts: [] })) };
+  const silent = { ...run, stories: run.stories.map((story) => ({ ...story, alerts: [], serviceAlerts: [] })) };
   expect(listKinds(judge(silent, storyClass))).toContainEqual(
     expect.stringMatching(storyClass === 'ordinary' ? /^woken: nobody/ : /silence: no incident is open/),
   );
@@ -196,7 +197,8 @@ test.each([
   async (_, sequence, world, region) => {
     const { findings, stories } = await judgedOnce(sequence, world);
     expect(findings).toEqual([]);
-    expect(stories[0]?.serviceAlerts).toMatchObject(['ALARM', 'OK'].map((state) => ({ region, state })));
+    const alerts = stories[0]?.serviceAlerts?.filter((alert) => !isDelayedSwitch(alert));
+    expect(alerts).toMatchObject(['ALARM', 'OK'].map((state) => ({ region, state })));
   },
 );
 

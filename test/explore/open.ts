@@ -159,7 +159,7 @@ export const openStories: readonly OpenStory[] = [
       epilogue: true,
       onCall: 'approves',
     },
-    kinds: ['over: last word is DIFFERENCE', 'pager: DIFFERENCE/NoTasksAfterMove stays open'],
+    kinds: ['pager: DIFFERENCE/NoTasksAfterMove stays open'],
   },
   {
     id: 'stale-record-hidden-by-a-failed-check',

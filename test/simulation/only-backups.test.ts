@@ -9,7 +9,7 @@ const away = 'us-west-2';
 /** The messages that CloudWatch has sent to any topic about `caches-unwatched`, as `<Region> <state>`. */
 const pagesOf = ({ history }: SimulatedWorld): readonly string[] =>
   history.entries
-    .filter(({ kind }) => kind === 'notice')
+    .filter(({ kind }) => kind === 'notice' || kind === 'page')
     .filter(({ detail }) =>
       String(detail?.subject).includes(deploymentNames(unnamedDeployment).operationAlarm('caches-unwatched')),
     )

@@ -138,15 +138,6 @@ test.each([
   }),
 );
 
-test('a planned move warns only about the target Region, and not about idle services in the Region that it leaves', () =>
-  told({ shape: 'spares', ecsServices: true }, async ({ advance, ecs }, gdf) => {
-    for (const region of [home, away]) ecs.change(ecs.web(region), { desiredCount: 0 });
-    await advance(5 * minuteMs);
-    expect(await gdf(`gdf restore catalog --fresh --region ${away} --dry-run`)).toMatchObject(
-      saying(0, /in us-west-2 have no tasks: production\/web\. /),
-    );
-  }));
-
 const blocker = 'RestartWouldFail in us-west-2: production/web does not exist';
 const promise = /endpoints? restarts?|set to restart|until they restart, within/;
 

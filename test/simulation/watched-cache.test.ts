@@ -139,20 +139,22 @@ test.each([
   }),
 );
 
-test.each(['spares', 'lone-node'] as const)(
-  '%s: a replaced node sends no OK, and its page leads to a rollback',
-  (shape) =>
-    play(shape, [/ALARM resolved/, /EMPTIED/], async (stage, gdf) => {
-      shortenDelays(stage);
-      stage.caches.kill(first);
-      await stage.advance(5 * minuteMs);
-      stage.caches.restart(first);
-      await stage.advance(3 * minuteMs);
-      expect(pages(stage, /^OK: catalog/)).toEqual([]);
-      const command = findRestoreCommand(pages(stage, /^DATA LOST/)[0]);
-      expect((await gdf('gdf status')).text).toContain(command);
-      expect(await gdf(findRestoreCommand((await gdf(command)).text))).toMatchObject(saying(0, /holds 2\d\d keys/));
-    }),
+test.each([
+  ['spares', [/ALARM resolved/, /EMPTIED/]],
+  // Without a replica, the outage's page expects the loss, so the loss continues its incident.
+  ['lone-node', [/ALARM\/\S+ open/]],
+] as const)('%s: a replaced node sends no OK, and its page leads to a rollback', (shape, incidents) =>
+  play(shape, incidents, async (stage, gdf) => {
+    shortenDelays(stage);
+    stage.caches.kill(first);
+    await stage.advance(5 * minuteMs);
+    stage.caches.restart(first);
+    await stage.advance(3 * minuteMs);
+    expect(pages(stage, /^OK: catalog/)).toEqual([]);
+    const command = findRestoreCommand(pages(stage, /^DATA LOST/)[0]);
+    expect((await gdf('gdf status')).text).toContain(command);
+    expect(await gdf(findRestoreCommand((await gdf(command)).text))).toMatchObject(saying(0, /holds 2\d\d keys/));
+  }),
 );
 
 test.each(['cache', 'cache-both-ways'] as const)(
