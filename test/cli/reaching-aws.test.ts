@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { createTransport } from '../../cli/aws/network.ts';
 import { parseProxySetting, shouldBypassProxy } from '../../cli/aws/proxy.ts';
+import { simulatedConfigPath } from '../../cli/aws/sandbox.ts';
 import config from '../../failover.config.ts';
 import { deadlines } from '../../functions/aws/deadlines.ts';
 import { caFile, cleanUp, fakeAws, fakeProxy, keys, result, runGdfAgainst, ssoRegion } from './laptop.ts';
@@ -131,7 +132,9 @@ describe('an endpoint', () => {
   test.each(['AWS_ENDPOINT_URL_SSM', 'AWS_IGNORE_CONFIGURED_ENDPOINT_URLS'])(
     'from --sandbox takes precedence over %s',
     async (name) => {
-      const [aws, sandbox] = [await fakeAws(), await fakeAws()];
+      const setup = JSON.stringify({ config, written: '' });
+      const aws = await fakeAws();
+      const sandbox = await fakeAws(({ action }) => (action === simulatedConfigPath ? [200, setup] : undefined));
       const environment = { [name]: name.endsWith('SSM') ? aws.url : 'true' };
       await runGdfAgainst(aws, `${pause} --sandbox --port ${sandbox.plainPort}`, { environment });
       expect([aws.calls.length, sandbox.writes().length]).toEqual([0, 2]);

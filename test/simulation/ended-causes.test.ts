@@ -24,7 +24,7 @@ const listIncidents = ({ history, config }: Stage, kind: string): readonly Incid
     alerts: history.entries
       .filter((entry) => entry.kind === 'notice' && entry.name === deploymentNames(config).pagerTopic)
       .map(parseAlert),
-  }).filter(({ key }) => key.includes(`/${kind}/`));
+  }).filter(({ key }) => `${key}/`.includes(`/${kind}/`));
 
 const states = (stage: Stage, kind: string) =>
   listIncidents(stage, kind).map(({ resolvedAt }) => (Number.isFinite(resolvedAt) ? 'resolved' : 'open'));
@@ -120,22 +120,31 @@ test('a backup and a passed test do not resolve a failed restore, but a restore 
     expect(states(stage, 'FAILED')).toEqual(['resolved']);
   }));
 
-test.each(['the cutover', "the Region's recovery"])('a restore into an isolated network is resolved by %s', (end) =>
+test('a restore into an isolated network is resolved by the cutover', () =>
+  told({ shape: 'isolated' }, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    stage.caches.pause(home);
+    await stage.advance(6 * minuteMs);
+    const restore = await gdf(`gdf restore catalog --region ${away}`);
+    await stage.advance(11 * minuteMs);
+    expect(states(stage, 'RESTORING')).toEqual(['open']);
+    await gdf(offered(restore, 'overrides both'));
+    expect(states(stage, 'RESTORING')).toEqual(['resolved']);
+  }));
+
+test("after a Regional outage, a restore into an isolated network relies on the outage's incident", () =>
   told({ shape: 'isolated' }, async (stage, gdf) => {
     await backUpAll(stage, gdf);
     await loseHome(stage);
     await stage.advance(3 * minuteMs);
-    const restore = await gdf('gdf restore catalog');
+    await gdf('gdf restore catalog');
     await stage.advance(11 * minuteMs);
-    expect(states(stage, 'RESTORING')).toEqual(['open']);
-    if (end === 'the cutover') await gdf(offered(restore, 'overrides both'));
-    else {
-      stage.network.heal(home);
-      await stage.advance(8 * minuteMs);
-    }
-    expect(states(stage, 'RESTORING')).toEqual(['resolved']);
-  }),
-);
+    expect(states(stage, 'RESTORING')).toEqual([]);
+    expect(states(stage, 'ALARM')).toEqual(['open']);
+    stage.network.heal(home);
+    await stage.advance(8 * minuteMs);
+    expect(states(stage, 'ALARM')).toEqual(['resolved']);
+  }));
 
 test('DEGRADED is resolved once the DNS record has been updated', () =>
   told(initDefaults, async (stage) => {
