@@ -21,7 +21,7 @@ interface Bill {
   readonly limitUsd?: number;
 }
 
-const limitsUsd = { economy: 7, fast: 10.5 };
+const limitsUsd = { economy: 7.5, fast: 11 };
 
 /** The cost must not grow faster than the number of datastores. */
 const idleMonths = (['economy', 'fast'] as const).flatMap((profile) =>

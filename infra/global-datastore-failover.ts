@@ -164,7 +164,10 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
   }
 }
 
-/** The type excludes undefined, which most apps never see. The property is not enumerable, so that copying or printing the construct is safe. */
+/**
+ * The type excludes undefined, which most apps never see. The property is not enumerable, so that copying or printing
+ * the construct is safe.
+ */
 const makeStateMachineThrow = (construct: Construct): void => {
   const get = (): never => {
     throw new Error(

@@ -116,7 +116,7 @@ export const formatPagingTest = (
 ];
 
 const pagerLines = [
-  'The pager should also receive TEST-composite-alarm from each Region. If it drops that message, stopped health checks open an incident after about 15 minutes instead of 9, and only while another function still runs.',
+  'The pager should also receive TEST-composite-alarm from each Region. If it drops that message, stopped health checks open an incident a few minutes later, and only while a function still runs in some Region.',
   'Resolve the TEST incidents in the pager manually. The alarm resolves automatically.',
 ];
 

@@ -13,9 +13,9 @@ import { type AccountCaches, describeIdConflict, hasIdConflict } from './select.
  */
 export const monthlyUsd = {
   /** With the `fast` profile. */
-  datastore: { first: 10.48, further: 6.616 },
+  datastore: { first: 10.84, further: 6.62 },
   /** With a spare in both Regions. `first` applies without datastores. */
-  cache: { first: 3.57, further: 1.43 },
+  cache: { first: 3.87, further: 1.48 },
   /** Daily backups for a week in two Regions, and for the further week in which S3 keeps a deleted one. */
   gigabyte: 1.24,
 } as const;
