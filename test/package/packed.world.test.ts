@@ -113,7 +113,7 @@ test('2. the sandbox runs that file as is without a warning, and its banner show
   await account.stop();
   written = read('failover.config.ts');
   // A real user waits 120 s, and their cache has TLS and a password, unlike the demo's.
-  write('failover.config.ts', read('proxy.config.ts').replace("automation: 'approve'", '$&, persistence: 5'));
+  write('failover.config.ts', written.replace("automation: 'approve'", '$&, persistence: 5'));
   sandbox = start(`${commands.up} --tls`, onPort);
   const { out, err } = await sandbox.prints('Ctrl-C');
   // Only the differences from the account and the startup steps.
