@@ -120,11 +120,23 @@ export const readConfig = async (
   const file = resolve(found);
   try {
     // `defineConfig` validates the file's contents.
-    return defineConfig((await loadConfigInput(file, onDuplicateKey)) as ConfigInput);
+    const config = defineConfig((await loadConfigInput(file, onDuplicateKey)) as ConfigInput);
+    rejectUnreadableCharacters(file, JSON.stringify(config, undefined, 1).split('\n'));
+    return config;
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new UnusableConfig(`${file} cannot be used`, describeLoadError(error, file).split('\n'), { cause: error });
+    const problems = describeLoadError(error, file).split('\n');
+    rejectUnreadableCharacters(file, problems);
+    throw new UnusableConfig(`${file} cannot be used`, problems, { cause: error });
   }
+};
+
+/** Decoding replaces invalid bytes with U+FFFD. That is harmless in a comment, so the source itself is not checked. */
+const rejectUnreadableCharacters = (file: string, lines: readonly string[]): void => {
+  const line = lines.find((text) => text.includes('\uFFFD'));
+  if (line === undefined) return;
+  const problem = `unsupported encoding: save it and its imports as UTF-8: ${line.trim()}`;
+  throw new UnusableConfig(`${file} cannot be used`, [problem]);
 };
 
 /** The repository's demo configuration, which is also bundled into the package. */

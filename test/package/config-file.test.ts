@@ -94,6 +94,23 @@ test.each([
   expect(await read({ [name]: text }, name)).toMatch(line);
 });
 
+const inLatin1 = (setting: string): Buffer =>
+  Buffer.from(`export default ${json.replace(`"${setting}": "`, '$&größe')};`, 'latin1');
+
+test.each([
+  ['a setting that accepts any text', { 'a.ts': inLatin1('subnetGroup') }, 'subnetGroup'],
+  ['a setting that does not', { 'a.ts': inLatin1('account') }, 'account'],
+  [
+    'an imported file',
+    { 'a.ts': "export { default } from './b.ts';", 'b.ts': inUtf16(`export default ${json};`) },
+    'b.ts:1',
+  ],
+])('characters that cannot be read in %s are reported as a wrong encoding', async (_, files, place) => {
+  const message = await read(files, 'a.ts');
+  expect(message).toMatch(/^.*a\.ts cannot be used: unsupported encoding: save it and its imports as UTF-8: .*$/);
+  expect(message).toContain(place);
+});
+
 /** Returns what gdf reads from a file and what it writes to standard error. */
 const readWithWarnings = async (name: string, text: string) => {
   const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
