@@ -12,7 +12,7 @@ export class StackTooLarge extends Error {
   readonly reason: string;
 
   constructor(reason: string, { canSplit }: { readonly canSplit: boolean }) {
-    super(canSplit ? `${reason} Move the others to a named deployment: ${splitGuide}` : reason);
+    super(canSplit ? `${reason} To split the deployment, see ${splitGuide}` : reason);
     this.reason = reason;
   }
 }

@@ -55,7 +55,9 @@ const withSuggestion = (problem: ConfigProblem): ConfigProblem => {
   const { path, isUnknownKey } = problem;
   if (!isUnknownKey) return problem;
   const setting = suggestSetting(Config, path.slice(0, -1), String(path.at(-1)));
-  const hint = setting ? `did you mean ${setting}?` : 'is it misspelt? If you have just upgraded, see CHANGELOG.md';
+  const hint = setting
+    ? `did you mean ${setting}?`
+    : 'is it misspelt? If an upgrade has removed it, delete it: see CHANGELOG.md';
   return { ...problem, expected: `no such member (${hint})` };
 };
 

@@ -307,7 +307,7 @@ test.each([
   ['did you mean ttl?', changed({ dns: { ...Object(sessions.dns), tttl: 5 } })],
   ['did you mean service?', changed({ ecsServices: { 'us-west-2': [{ cluster: 'c', servce: 's' }] } })],
   ['did you mean subnetGroup?', catalog({ restore: { 'us-west-2': { subnetgroup: 'g' } } })],
-  ['is it misspelt? If you have just upgraded, see CHANGELOG.md', changed({ colour: 'red' })],
+  ['is it misspelt? If an upgrade has removed it, delete it: see CHANGELOG.md', changed({ colour: 'red' })],
 ])('the problem for an unknown setting asks: %s', (question, input) => {
   expect(problemsOf(input).join()).toContain(`no such member (${question})`);
 });

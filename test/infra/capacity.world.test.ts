@@ -23,7 +23,7 @@ const rejectionOf = (synth: () => unknown): string => {
   }
 };
 
-const split = 'Move the others to a named deployment: docs/deployments.md#split-a-deployment';
+const split = 'To split the deployment, see docs/deployments.md#split-a-deployment';
 
 test('with too many managed policies, the number that is said to fit does so in every Region, and one more does not', () => {
   const synth = (datastores: number) => () => synthesise(usualConfig({ datastores, caches: 0 }, 'iam'));
