@@ -559,6 +559,15 @@ describe('the notes of 0.8.0 and 0.9.0', () => {
     expect([region.entries.size, region.notes.get(tracked)]).toEqual([70, '[]']);
   });
 
+  test('do not stop the functions if they are damaged', async () => {
+    const { region, step, monitor, recover } = setUp();
+    for (const key of [tracked, `_caches incidents of ${east}`]) region.notes.set(key, '[{');
+    await step.page(backup('backup'));
+    await recover({});
+    expect(await monitor.listGroups([east])).toEqual([]);
+    expect([region.listOpen(), [...region.notes.values()]]).toEqual([['BACKUP/failed'], ['[]', '[]']]);
+  });
+
   test('are taken over, with a resolution that was still to be sent and a recovery that is not known', async () => {
     const { region, recover, passes } = setUp();
     const later = { key: 'FAILED/run-2', pagedAt: at(-9), until: 'later' };
