@@ -152,14 +152,19 @@ test('a key that the target cannot take is named only by its prefix', async () =
 /** Runs a load, and calls `interfere` when its first keys are on their way. */
 const loadWith = async (interfere: () => Promise<unknown>, server = target) => {
   let isDue = false;
+  let interference: Promise<unknown> | undefined;
   const url = await servers.startProxy(server, async (packet, { cache }) => {
     if (isDue && packet.includes('RESTORE')) {
       isDue = false;
-      await interfere();
+      interference = interfere();
+      await interference;
     }
     cache.write(packet);
   });
-  return load(file, url, { atPrompt: () => (isDue = true) });
+  const result = await load(file, url, { atPrompt: () => (isDue = true) });
+  // A load whose connection is killed can end before the reply to CLIENT KILL, which stopping the server would reject.
+  await interference;
+  return result;
 };
 
 test('a load stops at the first eviction, whoever caused it', async () => {
