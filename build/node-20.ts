@@ -1,5 +1,5 @@
-// Polyfills for the ES2024 features that the commands and the sandbox use but Node 20 lacks. tsconfig.json does not
-// allow anything newer.
+// The package requires Node 26, but npm only warns about that, and 0.9.0 ran on Node 20. With these polyfills, gdf still
+// loads a configuration there. tsconfig.json allows nothing newer than ES2024, which they complete.
 
 Map.groupBy ??= <K, T>(items: Iterable<T>, keyOf: (item: T, index: number) => K): Map<K, T[]> => {
   const groups = new Map<K, T[]>();

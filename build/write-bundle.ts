@@ -1,6 +1,6 @@
 import { type BuildOptions, build, type Metafile } from 'esbuild';
 
-/** Writes a bundle for Node 20, the oldest supported version. Returns the bundle's metafile. */
+/** Writes a bundle, and returns its metafile. `node-20.ts` explains the target. */
 export const writeBundle = async (options: BuildOptions): Promise<Metafile> => {
   const common = { bundle: true, platform: 'node', target: 'node20', metafile: true, logLevel: 'warning' } as const;
   const { metafile } = await build({ ...common, ...options, metafile: true });

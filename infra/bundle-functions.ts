@@ -48,7 +48,7 @@ const bundleGroup = async (modules: readonly string[], outdir: string): Promise<
     bundle: true,
     minify: true,
     platform: 'node',
-    target: 'node24',
+    target: 'node26',
     format: 'esm',
     mainFields: ['module', 'main'],
     banner: { js: requireForDependencies },

@@ -36,12 +36,7 @@ export type CacheParameterName = PlainMember | 'endpoint';
 
 /** A backed-up cache has only `BackupAge`, and a datastore has the others. */
 export type CacheMetricName =
-  | 'DataArriving'
-  | 'PrimaryReachable'
-  | 'ProbeRan'
-  | 'DifferenceFound'
-  | 'AlarmIgnored'
-  | 'BackupAge';
+  'DataArriving' | 'PrimaryReachable' | 'ProbeRan' | 'DifferenceFound' | 'AlarmIgnored' | 'BackupAge';
 
 /**
  * The parameters, permissions and metrics of one datastore or backed-up cache, in the stack's Region. It creates no

@@ -101,7 +101,7 @@ const createTcpServer = (respond: (query: Buffer) => Buffer | undefined): Server
   createServer((socket) => {
     let buffered = Buffer.alloc(0);
     socket.on('error', () => socket.destroy());
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       buffered = Buffer.concat([buffered, chunk]);
       while (buffered.length >= 2 && buffered.length >= 2 + buffered.readUInt16BE(0)) {
         const end = 2 + buffered.readUInt16BE(0);

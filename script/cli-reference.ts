@@ -16,7 +16,7 @@ command's options and exit status, with examples.
     script/gdf status                                      # in a checkout
 `;
 
-const conventions = `**[The configuration](configuration.md)** is \`failover.config.ts\`, \`.js\` or \`.json\` in the current folder, or the file that you specify with \`--config\`. gdf reads all three formats on Node 20 and later. JSON files can contain comments. Use \`--deployment\` to select one of
+const conventions = `**[The configuration](configuration.md)** is \`failover.config.ts\`, \`.js\` or \`.json\` in the current folder, or the file that you specify with \`--config\`. JSON files can contain comments. Use \`--deployment\` to select one of
 [several deployments](deployments.md#select-a-deployment-in-gdf).
 
 **Results** go to standard output, and everything else goes to standard error. On a terminal, gdf wraps lines and tables to fit, but never splits a command, an ARN or a host name. Piped output is not wrapped. Colours are used only on a terminal, and you can turn them off with \`NO_COLOR\`. Use \`--json\` in scripts, because the text output may change.
@@ -33,7 +33,7 @@ const conventions = `**[The configuration](configuration.md)** is \`failover.con
 \`AmazonElastiCacheReadOnlyAccess\` and \`AmazonRoute53ReadOnlyAccess\`. It uses \`lambda:ListFunctions\` and \`lambda:GetFunction\` to read existing deployments, \`kms:DescribeKey\` to find the replica of a multi-Region key, and \`ec2:DescribeSubnets\` to find the VPC of a serverless cache. It uses \`ec2:DescribeSubnets\` and \`ec2:DescribeSecurityGroups\` to check the security groups. To find your services, it needs \`ecs:ListClusters\`,
 \`ecs:ListServices\`, \`ecs:DescribeServices\` and \`ecs:DescribeTaskDefinition\`. If any of these permissions is missing, it prints a warning and still writes the file.
 
-**Startup:** the installed gdf keeps your compiled configuration in \`~/.cache/gdf\`, or under \`XDG_CACHE_HOME\`. On Node 22.8 and later, it also keeps its own compiled code there, unless you set \`NODE_DISABLE_COMPILE_CACHE=1\`. You can delete that folder at any time.
+**Startup:** the installed gdf keeps your compiled configuration in \`~/.cache/gdf\`, or under \`XDG_CACHE_HOME\`. It also keeps its own compiled code there, unless you set \`NODE_DISABLE_COMPILE_CACHE=1\`. You can delete that folder at any time.
 
 **Completion:** \`source <(gdf complete zsh)\` or \`source <(gdf complete bash)\`.
 

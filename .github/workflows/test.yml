@@ -34,14 +34,13 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
-          # The installed package is tested on this Node, the oldest that it supports. `npm ci` brings the tests' own.
-          node-version: 20
+          node-version-file: .nvmrc
           cache: npm
       # The runner has the AWS CLI. script/bootstrap installs Redis and HAProxy with sudo. OpenTofu runs in the next job.
       - name: Install the tools without which tests are skipped
         run: |
           python3 -m venv "$RUNNER_TEMP/python"
-          "$RUNNER_TEMP/python/bin/pip" install --quiet boto3==1.45.8 cfn-lint==1.64.0 redis==8.2.1
+          "$RUNNER_TEMP/python/bin/pip" install --quiet boto3==1.45.8 cfn-lint==1.65.0 redis==8.2.1
           echo "$RUNNER_TEMP/python/bin" >>"$GITHUB_PATH"
       - run: script/test --all --shard=${{ matrix.shard }}/${{ strategy.job-total }}
 
@@ -55,7 +54,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
-          node-version: 20
+          node-version-file: .nvmrc
           cache: npm
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
@@ -79,7 +78,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
-          node-version: 20
+          node-version-file: .nvmrc
           cache: npm
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:

@@ -40,7 +40,7 @@ const cpuMs = (): number => (process.cpuUsage().user + process.cpuUsage().system
  */
 const getBusyMs = (): number => cpuMs() / share;
 const sleep = async (ms: number): Promise<void> => {
-  for (const due = getBusyMs() + ms; getBusyMs() < due; ) await wait(100, 0, { ref: false });
+  for (const due = getBusyMs() + ms; getBusyMs() < due;) await wait(100, 0, { ref: false });
 };
 const network = { ...oneServerAs(shards), thread: { ...realThread, getBusyMs } };
 const dependencies = { network, clock: { now: () => new Date(), sleep } };

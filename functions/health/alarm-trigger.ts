@@ -23,18 +23,11 @@ const AlarmEvent = z.object({
 
 /** The reason why an alarm was ignored. It is a dimension of the `AlarmIgnored` metric. */
 export type IgnoreReason =
-  | 'Unparsable'
-  | 'OtherAccount'
-  | 'OtherRegion'
-  | 'UnknownAlarm'
-  | 'NotInAlarm'
-  | 'SwitchedOff'
-  | 'NotConfirmed';
+  'Unparsable' | 'OtherAccount' | 'OtherRegion' | 'UnknownAlarm' | 'NotInAlarm' | 'SwitchedOff' | 'NotConfirmed';
 
 /** The result of validating an alarm event, before the alarm's state and data are read back from CloudWatch. */
 type Trigger =
-  | { readonly datastore: string; readonly since: Date }
-  | { readonly ignored: IgnoreReason; readonly detail: string };
+  { readonly datastore: string; readonly since: Date } | { readonly ignored: IgnoreReason; readonly detail: string };
 
 const toIgnored = (reason: IgnoreReason, detail: string): Trigger => ({ ignored: reason, detail });
 

@@ -71,7 +71,7 @@ export const withConnections = async <T>(
 /** Rejects with a `TimeoutError` after `partTimeoutMs` of waiting, or with `TooSlow` after `maxPartMs` in total. */
 export const withPartTimeout = async <T>({ network, clock }: ConnectionContext, operation: Promise<T>): Promise<T> => {
   const completion = operation.then((value) => ({ value }));
-  for (let waitMs = partTimeoutMs, spentMs = 0; waitMs > 0; ) {
+  for (let waitMs = partTimeoutMs, spentMs = 0; waitMs > 0;) {
     const sleepMs = Math.min(waitMs, maxPartMs - spentMs);
     if (sleepMs === 0) throw new TooSlow();
     const getRemainingMs = trackWait(network.thread, sleepMs);

@@ -60,7 +60,7 @@ export class ReplyGuard {
   check(chunk: Buffer): ProtocolViolation | undefined {
     this.#bytes += chunk.length;
     if (this.#bytes > maxBytes) return 'it sent more data than any valid reply';
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       const text = this.#feedDue ? 0 : Math.min(this.#textLeft ?? 0, chunk.length - at);
       if (text > 0) this.#textLeft = (this.#textLeft ?? 0) - text;
       const start = at + text;

@@ -1,10 +1,7 @@
 import { Validations } from 'aws-cdk-lib';
 import type { IConstruct } from 'constructs';
 
-/**
- * Records for cdk-nag why a wildcard in the policies under `scope` is intentional. Does nothing in CDK versions before
- * 2.269, which do not have `Validations`.
- */
+/** Records for cdk-nag why a wildcard in the policies under `scope` is intentional. */
 export const acknowledgeWildcard = (
   scope: IConstruct,
   {
@@ -18,7 +15,7 @@ export const acknowledgeWildcard = (
     ...actions.filter((action) => action.includes('*')).map((action) => `Action::${action}`),
   ];
   for (const finding of findings)
-    Validations?.of(scope).acknowledge({
+    Validations.of(scope).acknowledge({
       id: `AwsSolutions::AwsSolutions-IAM5[${finding}]`,
       reason,
     });

@@ -62,7 +62,7 @@ class CheckQueue extends Construct {
       // Lambda rejects a visibility timeout that is shorter than the function timeout.
       ...(probe.timeout && { visibilityTimeout: probe.timeout }),
     });
-    Validations?.of(queue).acknowledge({
+    Validations.of(queue).acknowledge({
       id: 'AwsSolutions::AwsSolutions-SQS3',
       reason:
         'A message contains only a timestamp, and the next one follows in 10 s, so a dead-letter queue is of no use.',

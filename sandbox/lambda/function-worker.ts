@@ -140,7 +140,7 @@ const buildEnvironment = (
   _HANDLER: spec.handler,
   AWS_REGION: spec.region,
   AWS_DEFAULT_REGION: spec.region,
-  AWS_EXECUTION_ENV: 'AWS_Lambda_nodejs24.x',
+  AWS_EXECUTION_ENV: 'AWS_Lambda_nodejs26.x',
   AWS_LAMBDA_FUNCTION_NAME: spec.name,
   AWS_LAMBDA_FUNCTION_MEMORY_SIZE: String(spec.memoryMb),
   AWS_LAMBDA_FUNCTION_VERSION: '$LATEST',

@@ -129,8 +129,7 @@ export interface InvocationResult {
 
 /** The result of an initialisation or an invocation in an execution environment. */
 export type EnvironmentResult =
-  | Exclude<WorkerMessage, { kind: 'log' | 'woken' }>
-  | { kind: 'exit'; code: number; killed: boolean };
+  Exclude<WorkerMessage, { kind: 'log' | 'woken' }> | { kind: 'exit'; code: number; killed: boolean };
 
 /** Runs a function, one invocation at a time: either a worker thread or, in a simulation, the simulation's process. */
 export interface ExecutionEnvironment {

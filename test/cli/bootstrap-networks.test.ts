@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { renderLine } from '../../cli/output/text.ts';
 import { chooseAccess } from '../../cli/setup/bootstrap/choose-access.ts';
 import { askForConsent, findJoinedGroup } from '../../cli/setup/bootstrap/join-groups.ts';
@@ -146,7 +146,7 @@ describe('access to the cache', () => {
     await expect(join('sg-postgres')).rejects.toThrow('choose from sg-web, sg-worker');
   });
 
-  test("the sandbox's security groups allow every way in that gdf offers, and no other", () => {
+  test("the sandbox's security groups allow every way in that gdf offers, and no other", async () => {
     const peers = fc.constantFrom(
       '10.0.0.0/16',
       '10.0.0.0/24',
@@ -157,7 +157,7 @@ describe('access to the cache', () => {
       'sg-peered',
     );
     const rules = fc.array(fc.tuple(peers, fc.constantFrom([6379, 6379], [6379, 6380], [22, 22])), { maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(rules, (pairs) => {
         const ingress = pairs.map(([peer, range]) => rule(peer, ...range));
         const { subnets, isAdmitted, candidates } = choose({ cache: ingress });

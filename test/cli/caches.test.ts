@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   buildCacheReadinessRow,
   evaluateCacheReadiness,
@@ -396,7 +396,7 @@ const factsOf = ({ regions }: CacheState) => {
   };
 };
 
-const advised = fc.sample(readings, { seed: 1, numRuns: 3000 }).map((read) => {
+const advised = (await fc.sample(readings, { seed: 1, numRuns: 3000 })).map((read) => {
   const session = { config, flags: '', awsFlags: '' };
   const ready = evaluateCacheReadiness(read).flatMap((readiness) =>
     formatRowLines(session, buildCacheReadinessRow(session, { readiness, now })),

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Cluster } from '../../cli/setup/account/inventory.ts';
 import { assignCacheNames, generateSpareId } from '../../cli/setup/draft/cache-names.ts';
 import { composeBackups } from '../../cli/setup/draft/compose-backups.ts';
@@ -90,14 +90,14 @@ test.each([
   expect(generateSpareId(id, new Set(taken))).toBe(spare);
 });
 
-test('for any ids in the account, the configuration is valid and no new id is already in use', () => {
+test('for any ids in the account, the configuration is valid and no new id is already in use', async () => {
   const regions = ['us-east-1', 'us-west-2'];
   const word = fc.constantFrom('a', 'b', 'ro', 'use1', 'usw2', 'x'.repeat(11), 'y'.repeat(22), 'z'.repeat(36));
   const id = fc
     .array(word, { minLength: 1, maxLength: 4 })
     .map((words) => words.join('-').slice(0, 50).replace(/-$/, ''));
   const ids = fc.uniqueArray(id, { minLength: 1, maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.tuple(ids, ids), (existing) => {
       const inventories = regions.map((region, at) => {
         const clusters = existing[at]?.map((each) => (each.length > 40 ? nodeOf : clusterOf)(each, region)) ?? [];

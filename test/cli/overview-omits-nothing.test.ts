@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatCacheStatusLines } from '../../cli/inspect/cache/cache-status.ts';
 import type { CacheState } from '../../cli/inspect/cache/read-cache.ts';
 import type { Status } from '../../cli/inspect/datastore/read-status.ts';
@@ -145,7 +145,7 @@ const covers = (line: string, name: string): boolean => {
   return /^[db]\d[^:(]*/.exec(line)?.[0].includes(name) ?? true;
 };
 
-test('each loss, blocker and stranded service in the details of a cache also appears under its name in the overview', () => {
+test('each loss, blocker and stranded service in the details of a cache also appears under its name in the overview', async () => {
   const seen = new Set<Fault>();
   const rows = (faults: readonly Fault[]) => fc.array(aRow(faults), { minLength: 1, maxLength: 5 });
   const property = fc.property(rows(datastoreFaults), rows(cacheFaults), fc.nat(4), (ofDatastores, ofCaches, dice) => {
@@ -168,6 +168,6 @@ test('each loss, blocker and stranded service in the details of a cache also app
         expect(`${name}:\n${belowTable.filter((line) => covers(line, name)).join('\n')}`).toMatch(inOverview);
       }
   });
-  fc.assert(property, { numRuns: 100, includeErrorInReport: true });
+  await fc.assert(property, { numRuns: 100 });
   expect([...datastoreFaults, ...cacheFaults].filter((fault) => !seen.has(fault))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { commands, groups, program } from '../../cli/commands/program.ts';
 import { createLineWriter, terminal } from '../../cli/output/terminal.ts';
 import { columns, indented, type Line, renderLine, table } from '../../cli/output/text.ts';
@@ -84,9 +84,9 @@ test('a style continues after a line break', () => {
   expect(lines).toEqual(['a \x1b[31mred\x1b[39m', '  \x1b[31mwords\x1b[39m']);
 });
 
-test('no word is lost or split, and only a single word can be wider than the terminal', () => {
+test('no word is lost or split, and only a single word can be wider than the terminal', async () => {
   const words = fc.array(fc.stringMatching(/^[A-Z:/.-]{1,50}$/), { minLength: 1, maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(words, fc.integer({ min: 20, max: 120 }), (all, width) => {
       const lines = shown(width, all.join(' '));
       expect(lines.flatMap((line) => line.trim().split(' '))).toEqual(all);

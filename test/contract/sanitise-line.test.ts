@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sanitiseLine, truncateLine } from '../../functions/contract/sanitise-line.ts';
 
 test.each([
@@ -19,8 +19,8 @@ test('shortened text includes its original length and never splits a character',
   expect(truncateLine('\u{1F4A3}'.repeat(10), 5)).toBe('💣💣… 20 characters in total');
 });
 
-test('the result has no unsafe character, whatever the input is', () => {
-  fc.assert(
+test('the result has no unsafe character, whatever the input is', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), fc.nat(20), (text, most) => {
       expect(truncateLine(text, most)).not.toMatch(/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\uFEFF]/u);
     }),

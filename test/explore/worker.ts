@@ -19,5 +19,5 @@ process.once('message', async ({ seeds, until, shapes, ...how }: Share) => {
     for (const kind of explored.found.flatMap(({ kinds }) => kinds)) shown.add(kind);
     process.send?.(explored);
   }
-  process.disconnect();
+  process.disconnect?.();
 });

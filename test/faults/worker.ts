@@ -4,5 +4,5 @@ import { playCell } from './play-cell.ts';
 
 process.once('message', async ({ cells, seed }: { cells: readonly Cell[]; seed: number }) => {
   for (const cell of cells) process.send?.(await playCell(cell, seed));
-  process.disconnect();
+  process.disconnect?.();
 });

@@ -62,12 +62,12 @@ test('the state machine may invoke exactly these functions, and does not log exe
   });
 });
 
-test('every function runs on arm64 with Node 24 and ignores endpoint URLs in its environment', () => {
+test('every function runs on arm64 with Node 26 and ignores endpoint URLs in its environment', () => {
   for (const [name, properties] of [...stacks.values()].flatMap((stack) => [...functionsIn(stack)]))
     expect([name, properties]).toMatchObject([
       name,
       {
-        Runtime: 'nodejs24.x',
+        Runtime: 'nodejs26.x',
         Architectures: ['arm64'],
         Environment: { Variables: { AWS_IGNORE_CONFIGURED_ENDPOINT_URLS: 'true' } },
       },

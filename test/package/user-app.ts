@@ -13,7 +13,7 @@ export const write = (name: string, text: string): void => {
   writeFileSync(path.join(app, name), text);
 };
 
-/** The Node that runs npm on this machine, which may be Node 20. The tests themselves run on a newer version. */
+/** The Node that runs npm on this machine. The tests themselves run on the version in the lock file. */
 const usersNode = process.env.npm_node_execpath ?? process.execPath;
 
 /** A user's shell, with no credentials and no access to a registry or AWS. */

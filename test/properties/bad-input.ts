@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { getHeapStatistics } from 'node:v8';
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { badInputs, textOf } from './bad-values.ts';
 import { type FuzzEntryPoint, fuzzEntryPoints, type Generator, generators } from './entry-points.ts';
 
@@ -47,12 +47,12 @@ export const badInput = (way: FuzzEntryPoint, given: Given): void => {
   for (const generator of generators) {
     const inputs = inputsFor(way, generator);
     let failedAt = Number.POSITIVE_INFINITY;
-    const property = fc.asyncProperty(arbitraries[generator], fc.nat(situations - 1), async (...input) => {
+    const property = fc.property(arbitraries[generator], fc.nat(situations - 1), async (text, situation) => {
       // Shrinking stops after this time, because each attempt may be slow.
       if (performance.now() - failedAt > shrinkingMs) return;
       const before = { cpu: process.cpuUsage(), heap: getHeapStatistics().used_heap_size };
       try {
-        await play(...input);
+        await play(text, situation);
         expect(process.cpuUsage(before.cpu).user / 1000).toBeLessThan(mostMs);
         expect(getHeapStatistics().used_heap_size - before.heap).toBeLessThan(mostHeap);
         expect('polluted' in {}).toBe(false);
@@ -68,18 +68,25 @@ export const badInput = (way: FuzzEntryPoint, given: Given): void => {
       ...(generator === 'shaped' && { examples: everySample }),
     };
 
+    const report = (details: fc.RunDetails<[string, number]>): void => {
+      const { failed, numRuns, errorInstance, counterexample, counterexamplePath } = details;
+      if (FUZZ_RESULTS) appendFileSync(FUZZ_RESULTS, `${numRuns} ${failed ? 1 : 0}\n`);
+      if (!failed) return;
+      const again = `--ingress ${way} --generator ${generator} --inputs ${inputs} --seed ${FUZZ_SEED}`;
+      const input = JSON.stringify(counterexample).slice(0, 4_000);
+      throw new Error(
+        `${errorInstance}\n\ninput: ${input}\nagain: npm run fuzz -- ${again} --path ${counterexamplePath}`,
+      );
+    };
+    const reporter = {
+      noDefaultPlugins: true,
+      noGlobalPlugins: true,
+      plugins: [() => ({ onAllRunsComplete: report })],
+    };
+
     (inputs > 0 ? test : test.skip)(
       `bad input by ${way} does no harm (${generator})`,
-      async () => {
-        const { failed, numRuns, errorInstance, counterexample, counterexamplePath } = await fc.check(property, runs);
-        if (FUZZ_RESULTS) appendFileSync(FUZZ_RESULTS, `${numRuns} ${failed ? 1 : 0}\n`);
-        if (!failed) return;
-        const again = `--ingress ${way} --generator ${generator} --inputs ${inputs} --seed ${FUZZ_SEED}`;
-        const input = JSON.stringify(counterexample).slice(0, 4_000);
-        throw new Error(
-          `${errorInstance}\n\ninput: ${input}\nagain: npm run fuzz -- ${again} --path ${counterexamplePath}`,
-        );
-      },
+      () => fc.assert(property, { ...runs, ...reporter }),
       timeout,
     );
   }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Generator } from './entry-points.ts';
 
 /** A prefix shared by many bad strings, so that they can be found wherever they end up. */

@@ -1,5 +1,5 @@
 import { expect } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { InvalidRdb } from '../../cli/operate/load/rdb/cursor.ts';
 import { buildRdb, moduleData, parseRdb } from '../cli/load/rdb-files.ts';
 import { badInput } from './bad-input.ts';

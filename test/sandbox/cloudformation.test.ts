@@ -54,7 +54,7 @@ const lambdaFunction = (more: object = {}) => ({
   Properties: {
     Code: { S3Bucket: { 'Fn::Sub': 'assets-${AWS::AccountId}-${AWS::Region}' }, S3Key: 'code.zip' },
     Handler: 'index.handler',
-    Runtime: 'nodejs24.x',
+    Runtime: 'nodejs26.x',
     Role: { 'Fn::GetAtt': ['Role', 'Arn'] },
     ...more,
   },

@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { incidentStore, putOnlyIncidentStore } from '../../functions/aws/incident-record.ts';
 import { journal } from '../../functions/aws/journal.ts';
 import type { ApprovalTerms } from '../../functions/contract/approval.ts';
@@ -286,7 +286,7 @@ test("the simulated DynamoDB matches dynalite's responses and changes for every 
     expect(answers.map(({ ours }) => ours)).toEqual(answers.map(({ theirs }) => theirs));
   };
   let runs = 0;
-  const property = fc.asyncProperty(fc.array(act, { maxLength: 14 }), async (acts) => {
+  const property = fc.property(fc.array(act, { maxLength: 14 }), async (acts) => {
     runs += 1;
     answers.length = 0;
     for (const one of acts) await one(port, `sessions-${runs}`).catch(() => {});

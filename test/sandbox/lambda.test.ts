@@ -52,7 +52,7 @@ beforeAll(async () => {
     minify: true,
     format: 'esm',
     platform: 'node',
-    target: 'node24',
+    target: 'node26',
     logLevel: 'error',
     mainFields: ['module', 'main'],
     banner: { js: "import{createRequire}from'node:module';const require=createRequire(import.meta.url);" },

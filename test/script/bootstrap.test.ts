@@ -42,7 +42,7 @@ beforeEach(() => {
     if (found) symlinkSync(found, join(bin, name));
   }
   program('id', 'echo 0');
-  program('node', 'case "$1" in -p) echo 20 ;; esac');
+  program('node', 'case "$1" in -p) echo 26 ;; esac');
   // The installed packages include the Node that all other commands use.
   program('npm', 'mkdir -p node_modules/.bin', 'cat "$0" >node_modules/.bin/node', 'chmod +x node_modules/.bin/node');
   program('redis-server');
@@ -88,11 +88,11 @@ test('bootstrap gives up after three stalled installations, and installs the pac
 });
 
 test.each([
-  ['no node', () => rmSync(join(bin, 'node')), /^bootstrap: node is not on the PATH: install Node 20 .*\n$/],
+  ['no node', () => rmSync(join(bin, 'node')), /^bootstrap: node is not on the PATH: install Node 26 .*\n$/],
   [
     'an old node',
-    () => program('node', 'case "$1" in -p) echo 18 ;; -v) echo v18.1.0 ;; esac'),
-    /^bootstrap: Node v18.1.0 is too old: install Node 20 or later .*\n$/,
+    () => program('node', 'case "$1" in -p) echo 24 ;; -v) echo v24.1.0 ;; esac'),
+    /^bootstrap: Node v24.1.0 is too old: install Node 26 or later .*\n$/,
   ],
 ])('bootstrap exits with one line and status 2 if there is %s', async (_, spoil, says) => {
   spoil();

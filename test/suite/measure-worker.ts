@@ -51,5 +51,5 @@ process.once('message', async ({ names }: Share) => {
     };
     await new Promise((sent) => process.send?.(measured, sent));
   }
-  process.disconnect();
+  process.disconnect?.();
 });

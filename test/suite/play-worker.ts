@@ -23,5 +23,5 @@ process.once('message', async ({ names }: Share) => {
     const played: Played = { name, problems: problemsOf(run, scenario), calls: callsIn(run.history) };
     process.send?.(played);
   }
-  process.disconnect();
+  process.disconnect?.();
 });

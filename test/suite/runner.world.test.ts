@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { smallProject } from './small-project.ts';
 
 const testOf = (body: string): string => `import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 test('passes', () => { ${body} });`;
 
 const jest = smallProject(['default'], {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { divideIntoShards } from './shards.ts';
 import { smallProject } from './small-project.ts';
 
@@ -9,10 +9,10 @@ test('shards have similar durations, not similar numbers of files', () => {
   expect(divideIntoShards(Object.keys(durations), { count: 2, durations })).toEqual([['d'], ['c', 'b', 'a']]);
 });
 
-test('each file is in exactly one shard, with or without a duration, in whatever order the files are found', () => {
+test('each file is in exactly one shard, with or without a duration, in whatever order the files are found', async () => {
   const file = fc.stringMatching(/^test\/(functions|cli)\/[a-e]{1,2}(\.world)?\.test\.ts$/);
   const durationsOf = fc.dictionary(file, fc.nat(3));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(file), durationsOf, fc.integer({ min: 1, max: 6 }), (files, durations, count) => {
       const shards = divideIntoShards(files, { count, durations });
       expect(shards.flat().sort()).toEqual(files.toSorted());

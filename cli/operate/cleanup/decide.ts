@@ -50,9 +50,7 @@ export type Blocker =
 type Blocked = { readonly action: 'wait' | 'skip' } & Blocker;
 
 export type Decision =
-  | { readonly action: 'delete'; readonly hasSnapshot: boolean }
-  | { readonly action: 'deleting' | 'absent' }
-  | Blocked;
+  { readonly action: 'delete'; readonly hasSnapshot: boolean } | { readonly action: 'deleting' | 'absent' } | Blocked;
 
 export interface Candidate extends Evidence {
   /** The operator gave the cluster's ID, and not only its cache. */

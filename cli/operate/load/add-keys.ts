@@ -93,7 +93,7 @@ const isLarge = ({ memoryBytes }: RdbKey): boolean => memoryBytes >= largeValueB
 
 const addToShard = async (shard: Shard, keys: readonly RdbKey[], progress: Progress): Promise<void> => {
   const large = keys.filter(isLarge);
-  for (let remaining = large.length > 0 ? keys.filter((key) => !isLarge(key)) : keys; remaining.length > 0; ) {
+  for (let remaining = large.length > 0 ? keys.filter((key) => !isLarge(key)) : keys; remaining.length > 0;) {
     const count = countKeysThatFit(remaining, await progress.readState(shard));
     if (count === 0) throw explainLowMemory(shard.name, shard.state);
     for await (const part of shard.limitRate(remaining.slice(0, count))) await addSmallKeys(shard, part, progress);

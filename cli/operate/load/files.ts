@@ -48,7 +48,7 @@ export const findLocalFile = (path: string): RdbFile => {
   async function* read(getSpace: () => Uint8Array): AsyncIterable<number> {
     const descriptor = open();
     try {
-      for (let position = 0; position < size; ) {
+      for (let position = 0; position < size;) {
         const space = getSpace();
         const count = withReadErrors(path, () => readSync(descriptor, space, { position }));
         if (count === 0 || !isSameFile(original, fstatSync(descriptor, { bigint: true })))

@@ -76,7 +76,7 @@ const listFiles = (
     };
     // One long download would time out while the load waits for the cache.
     async function* read(getSpace: () => Uint8Array): AsyncIterable<number> {
-      for (let [start, next] = [0, getRange(0)]; next; ) {
+      for (let [start, next] = [0, getRange(0)]; next;) {
         let rest: Uint8Array = await next;
         start += rest.length;
         next = getRange(start);

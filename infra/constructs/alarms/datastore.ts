@@ -90,13 +90,13 @@ export class DatastoreAlarms extends Construct {
 
 /**
  * A new alarm that treats missing data as breaching would page before the first check. The warm-up ends as soon as data
- * arrives. It is set with an override, because older CDK releases do not have the property.
+ * arrives.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-warm-up.html
  */
 const addWarmUpPeriod = ({ node }: Alarm): void => {
   const alarm = node.defaultChild as CfnAlarm;
-  alarm.addPropertyOverride('WarmUpConfiguration', { WarmUpPeriodDurationInMinutes: 10 });
-  // cfn-lint 1.51 does not recognise the property either and would fail a user's pipeline.
+  alarm.warmUpConfiguration = { warmUpPeriodDurationInMinutes: 10 };
+  // cfn-lint 1.51 does not recognise the property and would fail a user's pipeline.
   alarm.addMetadata('cfn-lint', { config: { ignore_checks: ['E3002'] } });
 };
 

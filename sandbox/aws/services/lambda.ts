@@ -100,7 +100,7 @@ const describeFunction = (spec: FunctionSpec): FunctionConfiguration => ({
   FunctionArn: spec.arn,
   Role: spec.roleArn,
   Handler: spec.handler,
-  Runtime: 'nodejs24.x',
+  Runtime: 'nodejs26.x',
   Architectures: ['arm64'],
   PackageType: 'Zip',
   Timeout: Math.round(spec.timeoutMs / 1000),

@@ -10,7 +10,7 @@ export const lambdaFunction = resourceType(
     Code: z.strictObject({ S3Bucket: z.string(), S3Key: z.string() }),
     Handler: z.string(),
     Role: z.string(),
-    Runtime: z.string().regex(/^nodejs2[24]\.x$/, 'the sandbox runs nodejs22.x and nodejs24.x'),
+    Runtime: z.string().regex(/^nodejs2[46]\.x$/, 'the sandbox runs nodejs24.x and nodejs26.x'),
     Environment: z.strictObject({ Variables: z.record(z.string(), z.string()).default({}) }).optional(),
     Timeout: z.number().default(3),
     MemorySize: z.number().default(128),

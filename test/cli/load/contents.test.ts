@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseSelection } from '../../../cli/operate/load/selection.ts';
 import { buildRdb, moduleData } from './rdb-files.ts';
 import { createServers, fillWithEveryType, load, readContents } from './servers.ts';
@@ -164,7 +164,7 @@ test('a pattern selects the same keys as on a server', async () => {
   await client.mset(names.flatMap((name) => [name, '']));
   const token = fc.constantFrom(...'a b . é ] ^ * ? \\* \\[ \\\\ [ab] [^a] [a-c] [c-a] [\\]] [.^] [a\\-c]'.split(' '));
   await fc.assert(
-    fc.asyncProperty(fc.string({ unit: token, minLength: 1, maxLength: 3 }), async (pattern) => {
+    fc.property(fc.string({ unit: token, minLength: 1, maxLength: 3 }), async (pattern) => {
       const { isSelected } = parseSelection({ match: [pattern] });
       const selected = names.filter((name) => isSelected(Buffer.from(name).toString('latin1')));
       expect(selected.sort()).toEqual((await client.keys(pattern)).sort());

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { countKeys, createKeyGroups } from '../../../cli/operate/load/key-groups.ts';
 import type { RdbKey } from '../../../cli/operate/load/rdb/parser.ts';
 import { buildRdb } from './rdb-files.ts';
@@ -38,7 +38,7 @@ test.each([
   expect(group([name])).toEqual({ [prefix]: 1 });
 });
 
-test('a prefix loses a word that gives more than 50 variants, in whatever order the keys come', () => {
+test('a prefix loses a word that gives more than 50 variants, in whatever order the keys come', async () => {
   const names = [
     ...listWords(50).map((word) => `shop:${word}:1`),
     ...listWords(51).flatMap((word) => [`user:${word}:1`, `app:cart:${word}:1`]),
@@ -48,7 +48,7 @@ test('a prefix loses a word that gives more than 50 variants, in whatever order 
     ...Object.fromEntries(listWords(50).map((word) => [`shop:${word}:`, 2])),
     ...{ 'user:': 103, 'app:cart:': 102, 'app:lock:': 1 },
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(all, { minLength: all.length }), (shuffled) => {
       expect(group(shuffled)).toEqual(expected);
     }),

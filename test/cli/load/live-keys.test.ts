@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createServers, fillWithEveryType, load, readContents, readInfo } from './servers.ts';
 
 const servers = createServers();
@@ -52,7 +52,7 @@ test("no live key changes, whatever the selection, the server's limits or the mo
   const endings = new Set<string | undefined>();
 
   await fc.assert(
-    fc.asyncProperty(stories, async ({ match, exclude, ...story }) => {
+    fc.property(stories, async ({ match, exclude, ...story }) => {
       let live = {};
       const write = async (keys: string[]) => {
         await Promise.all(keys.map((key) => client.set(key, 'live', 'EX', 3600)));

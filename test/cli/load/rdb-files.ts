@@ -21,7 +21,7 @@ export const moduleData = [...moduleId, 1, 9, 2, 9, 3, Buffer.alloc(4), 4, Buffe
 export const parseRdb = (file: Buffer, chunkBytes = 2 ** 20, maxKeptBytes = file.length) => {
   const parser = new RdbParser({ size: file.length, verifiesChecksum: true, getMaxKeptBytes: () => maxKeptBytes });
   const keys = [];
-  for (let at = 0; at < file.length; ) {
+  for (let at = 0; at < file.length;) {
     const count = file.copy(parser.getSpace(), 0, at, Math.min(at + chunkBytes, file.length));
     at += count;
     for (const batch of parser.parse(count))

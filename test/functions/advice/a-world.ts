@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { RegionStatus } from '../../../cli/inspect/datastore/read-region.ts';
 import type { Status } from '../../../cli/inspect/datastore/read-status.ts';
 import { evaluateStoredAvailability } from '../../../cli/inspect/datastore/stored-availability.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CacheRegion, CacheState } from '../../../cli/inspect/cache/read-cache.ts';
 import type { ClusterView, Restores, WatchPorts } from '../../../functions/backup-ports.ts';
 import { getClusterCondition } from '../../../functions/backups/advice/condition.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { recommendCacheAction } from '../../../cli/inspect/cache/cache-recommendation.ts';
 import { buildCacheReport } from '../../../cli/inspect/cache/cache-report.ts';
 import { isCacheHealthy } from '../../../cli/inspect/cache/cache-status.ts';
@@ -31,7 +31,7 @@ const alwaysIn = <World, Played>(
   const played = new Map<string, Played>();
   return (rule: (played: Played, world: World) => void): Promise<void> =>
     fc.assert(
-      fc.asyncProperty(worlds, async (world) => {
+      fc.property(worlds, async (world) => {
         const key = JSON.stringify(world);
         played.set(key, played.get(key) ?? (await play(world)));
         rule(played.get(key) as Played, world);
@@ -40,7 +40,6 @@ const alwaysIn = <World, Played>(
         seed: Number(process.env.SEED ?? 42),
         numRuns,
         examples: examples.map((each): [World] => [each]),
-        includeErrorInReport: true,
       },
     );
 };

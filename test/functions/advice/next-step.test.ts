@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { canAllWrite } from '../../../cli/inspect/datastore/clients.ts';
 import { isReady, listRegionReadiness } from '../../../cli/inspect/datastore/datastore-readiness.ts';
 import { collectStatusFacts } from '../../../cli/inspect/datastore/facts.ts';
@@ -27,8 +27,8 @@ import { config, east, groupView, instant, now, outside, sessions, west } from '
 import { third } from '../../support/three-regions.ts';
 import { calm, observePrimary, observeWorld, parts, type World, worlds } from './a-world.ts';
 
-const always = <T>(values: fc.Arbitrary<T>, rule: (value: T) => void, numRuns = 400): void =>
-  fc.assert(fc.property(values, rule), { seed: Number(process.env.SEED ?? 42), numRuns, includeErrorInReport: true });
+const always = <T>(values: fc.Arbitrary<T>, rule: (value: T) => void, numRuns = 400): Promise<void> =>
+  fc.assert(fc.property(values, rule), { seed: Number(process.env.SEED ?? 42), numRuns });
 
 const losingData: readonly StepCode[] = ['FailOver', 'FailOverIfLost', 'DeferTo'];
 const passesReady = (status: Status): boolean =>

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatKeyBound, getExpiryWarning } from '../../../functions/backups/advice/expiry.ts';
 import { getRemainingKeysBound, sumShardContents } from '../../../functions/backups/contents.ts';
 import type { CacheContents } from '../../../functions/contract/backup-run.ts';
@@ -17,7 +17,7 @@ const reportOf = (mix: readonly Keys[]): CacheContents => {
   return { keys: countOf(mix), expiring, averageTtlMs: expiring === 0 ? 0 : totalMs / expiring };
 };
 
-test('no mix of TTLs leaves more keys than the bound, even if some shards do not report an average', () => {
+test('no mix of TTLs leaves more keys than the bound, even if some shards do not report an average', async () => {
   const durations = fc.oneof(
     fc.integer({ min: minuteMs, max: 30 * dayMs }),
     // The bound is tightest if keys either expire immediately or only just outlive the backup's age.
@@ -25,7 +25,7 @@ test('no mix of TTLs leaves more keys than the bound, even if some shards do not
   );
   const keys = fc.tuple(fc.integer({ min: 1, max: 1000 }), fc.option(durations, { nil: undefined }));
   const shard = fc.record({ mix: fc.array(keys, { maxLength: 4 }), hasAverage: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(shard, { minLength: 1, maxLength: 3 }), durations, (shards, ageMs) => {
       const reports = shards.map(({ mix, hasAverage }) => ({
         ...reportOf(mix),

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { getReportedLossMs } from '../../../functions/decision/data-loss.ts';
 import { type AssessedLoss, faultKinds, play, type Story } from './true-world.ts';
 
@@ -16,7 +16,7 @@ const stories: fc.Arbitrary<Story> = fc.record({
   spells: fc.array(faultPeriod, { maxLength: 5, size: 'max' }),
 });
 
-const holds = (rule: (judged: AssessedLoss, story: Story) => boolean): void =>
+const holds = (rule: (judged: AssessedLoss, story: Story) => boolean): Promise<void> =>
   fc.assert(
     fc.property(stories, (story) => expect(play(story).find((judged) => !rule(judged, story))).toBeUndefined()),
     { seed: Number(process.env.SEED ?? 42), numRuns: Number(process.env.RUNS ?? 400) },

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
 import { Outcome } from '../../../functions/contract/execution.ts';
 import type { Fence } from '../../../functions/contract/fence.ts';
@@ -206,8 +206,8 @@ const anyEvidence = fc.record({
   lastPromotedAt: fc.constantFrom(undefined, ago(1)),
 } as const);
 
-test('the suggested override is a valid request that waives exactly the objections', () => {
-  fc.assert(
+test('the suggested override is a valid request that waives exactly the objections', async () => {
+  await fc.assert(
     fc.property(anyEvidence, (facts) => {
       const evidence: Evidence = { ...justPromotable, ...facts };
       const outcome = tell({ assessment: assessmentOf(evidence) });

@@ -42,7 +42,7 @@ const slowFunction = ({ shards, costMs }: { shards: number; costMs: number }) =>
     },
   };
   const sleep = async (ms: number): Promise<void> => {
-    for (const due = seen.now + ms; seen.now < due; ) {
+    for (const due = seen.now + ms; seen.now < due;) {
       const before = seen.getBusyMs;
       for (const _ of [1, 2, 3]) if (seen.now < due) await setImmediate();
       if (seen.getBusyMs === before) seen.now = Math.max(seen.now, Math.min(due, seen.now + 100));
@@ -98,7 +98,7 @@ test('a response that arrives while the thread is busy does not count as late', 
     'call',
     setImmediate().then(() => setImmediate('answer')),
   );
-  for (const end = performance.now() + 150; performance.now() < end; );
+  for (const end = performance.now() + 150; performance.now() < end;);
   expect(await answer).toBe('answer');
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseAlarmTrigger } from '../../../functions/health/alarm-trigger.ts';
 import { config, west } from '../../support/sessions.ts';
 
@@ -53,6 +53,6 @@ test.each<[because: string, what: string, given: unknown]>([
   expect(ask(given)).toMatchObject({ ignored: because, detail: expect.any(String) });
 });
 
-test('any other event is ignored', () => {
-  fc.assert(fc.property(fc.anything(), (given) => expect(ask(given)).toHaveProperty('ignored')));
+test('any other event is ignored', async () => {
+  await fc.assert(fc.property(fc.anything(), (given) => expect(ask(given)).toHaveProperty('ignored')));
 });

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { withStatement } from '../../../functions/contract/advice.ts';
 import type { AvailabilityVerdict, ClientGroup } from '../../../functions/contract/availability.ts';
 import type { Datastore } from '../../../functions/contract/config.ts';
@@ -39,7 +39,7 @@ const everyGroup: readonly Pick<ClientGroup, 'kind' | 'name'>[] = [
 const mostly = <T>(usual: T, ...others: T[]) =>
   fc.oneof({ arbitrary: fc.constant(usual), weight: 8 }, fc.constantFrom(...others));
 
-test('"Clients can write" requires every configured group to be healthy, and "Nothing to do" also requires no open problems', () => {
+test('"Clients can write" requires every configured group to be healthy, and "Nothing to do" also requires no open problems', async () => {
   const world = fc.record({
     state: mostly<'served' | 'unserved' | 'unknown'>('served', 'unserved', 'unknown'),
     reads: fc.tuple(
@@ -58,7 +58,7 @@ test('"Clients can write" requires every configured group to be healthy, and "No
     expect(lead.state === 'unserved').toBe([state, ...reads].includes('unserved'));
     expect(lead.action === nothingToDo).toBe(canAllWrite && hasReadAllProblems && open.length === 0);
   });
-  fc.assert(holds, { seed: Number(process.env.SEED ?? 42), numRuns: 400 });
+  await fc.assert(holds, { seed: Number(process.env.SEED ?? 42), numRuns: 400 });
 });
 
 test('only the lead says that there is nothing to do, or mentions the setting for a missing network path', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Epoch, maxEpochCounter } from '../../../functions/contract/epoch.ts';
 import {
   compareEpochs,
@@ -15,12 +15,12 @@ const epochs = fc.record({ counter: fc.nat(999_999_999), region: fc.constantFrom
 const maybe = fc.option(epochs, { nil: undefined });
 const epoch = (counter: number, region = 'us-west-2'): Epoch => ({ counter, region });
 
-test('epochs are ordered by counter, then by Region, and the order is total', () => {
+test('epochs are ordered by counter, then by Region, and the order is total', async () => {
   expect(compareEpochs(epoch(9), epoch(10, 'us-east-1'))).toBeLessThan(0);
   expect(compareEpochs(epoch(9), epoch(9, 'us-east-1'))).toBeGreaterThan(0);
   expect(compareEpochs(epoch(9, 'us-east-1'), epoch(9))).toBeLessThan(0);
   expect(compareEpochs(epoch(9), epoch(9))).toBe(0);
-  fc.assert(
+  await fc.assert(
     fc.property(epochs, epochs, epochs, (a, b, c) => {
       expect(Math.sign(compareEpochs(a, b))).toBe(-Math.sign(compareEpochs(b, a)) + 0);
       if (compareEpochs(a, b) <= 0 && compareEpochs(b, c) <= 0) expect(compareEpochs(a, c)).toBeLessThanOrEqual(0);
@@ -28,9 +28,9 @@ test('epochs are ordered by counter, then by Region, and the order is total', ()
   );
 });
 
-test('the next epoch is above every epoch that was read, and above any that an unread Region may have taken', () => {
+test('the next epoch is above every epoch that was read, and above any that an unread Region may have taken', async () => {
   const orders = fc.uniqueArray(fc.constantFrom(...regions), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(maybe), orders, (read, [here = '', ...unread]) => {
       const highest = findHighestEpoch(read);
       for (const other of read) if (other) expect(highest && compareEpochs(highest, other)).toBeGreaterThanOrEqual(0);
@@ -62,8 +62,8 @@ test('after the highest counter there is no next epoch, because the journal coul
   expect(parseEpoch(`${maxEpochCounter + 1} us-west-2`)).toBeUndefined();
 });
 
-test('an epoch is parsed from the text that it was written as, and from no other text', () => {
-  fc.assert(fc.property(epochs, (value) => expect(parseEpoch(formatEpoch(value))).toEqual(value)));
+test('an epoch is parsed from the text that it was written as, and from no other text', async () => {
+  await fc.assert(fc.property(epochs, (value) => expect(parseEpoch(formatEpoch(value))).toEqual(value)));
   expect(parseEpoch('2 eusc-de-east-1')).toEqual({ counter: 2, region: 'eusc-de-east-1' });
   const odd = ['', '7', 'us-west-2', '-1 us-west-2', '7  us-west-2', '7 us-west-2 x', '1e3 us-west-2', '7 us-west-2\n'];
   for (const text of [...odd, `1 us-${'x'.repeat(50)}-1`]) expect(parseEpoch(text)).toBeUndefined();

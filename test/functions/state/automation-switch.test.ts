@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   describeSwitch,
   getEffectiveAutomation,
@@ -71,9 +71,9 @@ test('the description of the automation switch says who set it, until when, and 
   expect(getObservedAutomation({ automation: 'off' })).toEqual({ automation: 'off' });
 });
 
-test('the automation switch never allows more than the configuration, regardless of its value', () => {
+test('the automation switch never allows more than the configuration, regardless of its value', async () => {
   const values = fc.oneof(fc.string(), fc.json(), fc.record({ automation: fc.string(), until: fc.string() }));
-  fc.assert(
+  await fc.assert(
     fc.property(values, fc.constantFrom(...words), (value, configured) => {
       const { automation } = inForce(value, configured);
       if (automation !== 'unreadable') expect(words.indexOf(automation)).toBeLessThanOrEqual(words.indexOf(configured));

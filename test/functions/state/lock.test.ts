@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Decision } from '../../../functions/contract/evidence.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import { guards } from '../../../functions/contract/request.ts';
@@ -29,11 +29,11 @@ test('a datastore is found only by its configured name', () => {
   expect(listDatastoresInRegion(config, outside)).toEqual([]);
 });
 
-test('execution names are valid for Step Functions, and differ by transition and attempt', () => {
+test('execution names are valid for Step Functions, and differ by transition and attempt', async () => {
   expect(buildExecutionName('sessions', new Date(now))).toBe('sessions-20261123T120000000Z');
   expect(buildExecutionName('sessions', new Date(now), 3)).toBe('sessions-20261123T120000000Z-r3');
   const times = fc.date({ min: new Date(0), max: new Date('9999-12-31T23:59:59.999Z'), noInvalidDate: true });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.stringMatching(/^[a-z][a-z0-9-]{0,39}$/), times, fc.nat(), (name, since, attempt) => {
       expect(buildExecutionName(name, since, attempt)).toMatch(/^[A-Za-z0-9_-]{1,80}$/);
     }),

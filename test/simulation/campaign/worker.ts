@@ -65,5 +65,5 @@ process.once('message', async (share: Share) => {
     made += result.promotions;
     process.send?.(result);
   }
-  process.disconnect();
+  process.disconnect?.();
 });

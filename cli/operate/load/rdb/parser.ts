@@ -141,7 +141,7 @@ export class RdbParser {
   /** A key's record includes the attributes before it, so that a chunk's end never separates it from its expiry. */
   #readRecord(): undefined {
     const { cursor } = this.#window;
-    for (let expiresAt: number | bigint = 0; ; ) {
+    for (let expiresAt: number | bigint = 0; ;) {
       const opcode = cursor.readByte();
       const encoding = this.#encodings[opcode];
       if (encoding) return this.#openKey(encoding, expiresAt);
