@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import type { ClientRequest } from 'node:http';
 import { Agent, type AgentOptions } from 'node:https';
@@ -87,7 +88,11 @@ class TunnelAgent extends HttpsProxyAgent<string> {
     const socket = await super.connect(request, options).catch((cause: unknown) => {
       throw this.failure(`cannot be reached (${Object(cause).code ?? Object(cause).message})`, { cause });
     });
-    if (status === 200) return tagCertificateErrors(socket);
+    if (status === 200) {
+      // Node 26 fails a request whose socket has unread bytes, such as the server's part of the handshake.
+      await once(tagCertificateErrors(socket), 'secureConnect');
+      return socket;
+    }
     // The library would pass the proxy's response to the SDK as if it came from AWS.
     const problem = status === 407 ? 'requires authentication (407)' : `returned ${status} for ${target.host}`;
     throw this.failure(problem, { $metadata: { httpStatusCode: status } });

@@ -1,4 +1,8 @@
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { type Agent, get } from 'node:https';
+import { createSecureContext } from 'node:tls';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { createTransport } from '../../cli/aws/network.ts';
 import { parseProxySetting, shouldBypassProxy } from '../../cli/aws/proxy.ts';
@@ -165,6 +169,26 @@ describe('the network', () => {
   ])('NO_PROXY="%s" exempts a host as in the AWS CLI: %s', (NO_PROXY, isDirect) => {
     const proxy = parseProxySetting({ HTTPS_PROXY: 'proxy:3128', NO_PROXY });
     expect(proxy && shouldBypassProxy(proxy, { host: 'ssm.us-east-1.amazonaws.com', port: 443 })).toBe(isDirect);
+  });
+
+  test('a request gets its tunnel only after the TLS handshake, because Node rejects a socket with unread bytes', async () => {
+    const proxy = parseProxySetting({ HTTPS_PROXY: (await fakeProxy(await fakeAws())).address });
+    const secureContext = createSecureContext({ ca: readFileSync(caFile) });
+    const agent = createTransport({ proxy, secureContext }, 0)(deadlines.here).httpsAgent as Agent;
+    const [socket] = await once(
+      get('https://ssm.us-east-1.amazonaws.com', { agent }).on('error', () => {}),
+      'socket',
+    );
+    expect(socket.authorized).toBe(true);
+    agent.destroy();
+  });
+
+  test('an untrusted certificate is reported in the same words with and without a proxy', async () => {
+    const aws = await fakeAws();
+    const run = (more = {}) => runGdfAgainst(aws, pause, { environment: { ...keys, AWS_CA_BUNDLE: '', ...more } });
+    const [direct, proxied] = await Promise.all([run(), run({ HTTPS_PROXY: (await fakeProxy(aws)).address })]);
+    expect(direct.err).toContain('certificate');
+    expect(proxied).toEqual(direct);
   });
 
   test('a proxy that rejects the call is reported without its password, and the user is not told to sign in again', async () => {
