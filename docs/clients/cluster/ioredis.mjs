@@ -67,6 +67,8 @@ const open = (endpoint, options, report) => {
   client.on('+node', (node) => nodes.add(node.once('end', () => nodes.delete(node))));
 
   const end = (reason) => {
+    // Otherwise, disconnect() may reject the queued commands with an error that hides the reason.
+    client.flushQueue(reason);
     client.disconnect();
     // disconnect() goes on sending and receiving for two seconds. An old primary could acknowledge a write meanwhile.
     for (const node of nodes) node.stream?.destroy();
