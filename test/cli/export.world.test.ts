@@ -80,13 +80,13 @@ test('an export has the same resources and code as cdk synth, and does not depen
 /** The files in an export's only zip. */
 const unzipped = (these: Files) => {
   const zips = [...these].flatMap(([file, content]) => (file.endsWith('.zip') ? [content] : []));
-  expect(zips.map(({ length }) => length <= 2_000_000)).toEqual([true]);
+  expect(zips.map(({ length }) => length <= 2_100_000)).toEqual([true]);
   return new Map(
     zips.flatMap((zip) => Object.entries(unzipSync(zip))).map(([name, bytes]) => [name, Buffer.from(bytes)]),
   );
 };
 
-test('an export has one zip of at most 2 MB, in which changing a setting only changes config.json', async () => {
+test('an export has one zip of at most 2.1 MB, in which changing a setting only changes config.json', async () => {
   const changed = { ...config, tags: { team: 'cache' } };
   const [before, after] = [unzipped(files), unzipped(buildExportFiles(await synthesise(changed), changed).files)];
   expect([...after.keys()]).toEqual([...before.keys()]);

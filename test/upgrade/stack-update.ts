@@ -31,7 +31,7 @@ const updatable: Readonly<Record<string, readonly string[]>> = {
   [role]: ['Description', 'Policies'],
   [policy]: ['PolicyDocument'],
   [managedPolicy]: ['PolicyDocument'],
-  [lambdaFunction]: ['Code', 'Timeout', 'Description', 'Environment', 'LoggingConfig', 'Role'],
+  [lambdaFunction]: ['Code', 'Runtime', 'Timeout', 'Description', 'Environment', 'LoggingConfig', 'Role'],
   // A running execution keeps its definition, in AWS and in the sandbox.
   // https://docs.aws.amazon.com/sdkfornet/v3/apidocs/items/StepFunctions/TUpdateStateMachineRequest.html
   'AWS::StepFunctions::StateMachine': ['DefinitionString'],
