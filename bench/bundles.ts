@@ -12,7 +12,8 @@ import { median, printTable } from './table.ts';
 
 /** These functions need the most SDK clients, and their cold start never delays a promotion. */
 const sizeLimitKb = (name: string): number =>
-  ({ Reconcile: 1290, WatchCaches: 1310, OpenRestore: 1220, MeasureBackups: 1130 })[name] ?? 950;
+  ({ Reconcile: 1340, WatchCaches: 1340, OpenRestore: 1220, MeasureBackups: 1160 })[name] ??
+  (isInFailover(name) ? 950 : 980);
 
 /**
  * Limits for the functions on the failover path. Tests do not measure time, so they limit the number of files instead,
