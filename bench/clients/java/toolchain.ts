@@ -15,7 +15,7 @@ const getVersion = (artifact: string, jars: string): string =>
 export const javaProgram = (file: string): Toolchain => ({
   language: 'Java',
   needs: [
-    ['javac', '--release', '17', '-version'],
+    ['javac', '--release', '25', '-version'],
     ['mvn', '-version'],
   ],
   build: async (folder) => {
@@ -24,7 +24,7 @@ export const javaProgram = (file: string): Toolchain => ({
     const jars = readFileSync(list, 'utf8');
     const sources = globSync([`${programs}/src/**/*.java`, 'bench/clients/java/Bench.java', file], { cwd: root });
     rmSync(classes, { recursive: true, force: true });
-    await run(['javac', '--release', '17', '-cp', jars, '-d', classes, ...sources]);
+    await run(['javac', '--release', '25', '-cp', jars, '-d', classes, ...sources]);
     const main = ['-cp', `${classes}${path.delimiter}${jars}`, path.basename(file, '.java')];
     return {
       versions: {

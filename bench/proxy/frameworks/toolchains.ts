@@ -74,7 +74,7 @@ const copyJars = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-de
 export const java: Toolchain = {
   language: 'Java',
   needs: [
-    ['javac', '--release', '17', '-version'],
+    ['javac', '--release', '25', '-version'],
     ['mvn', '-version'],
   ],
   build: async (cwd) => {
@@ -83,7 +83,7 @@ export const java: Toolchain = {
     cpSync(path.join(apps, 'pom.xml'), path.join(cwd, 'pom.xml'));
     await run(['mvn', '--batch-mode', '--quiet', copyJars, `-DoutputDirectory=${jars}`], { cwd });
     const classPath = ['-cp', `${cwd}:${jars}/*`];
-    await run(['javac', '--release', '17', '-proc:none', ...classPath, '-d', cwd, path.join(apps, 'SpringApp.java')]);
+    await run(['javac', '--release', '25', '-proc:none', ...classPath, '-d', cwd, path.join(apps, 'SpringApp.java')]);
     const spring = /spring-boot-([\d.]+)\.jar/.exec(readdirSync(jars).join(' '))?.[1] ?? 'unknown';
     return { versions: { spring }, command: () => ['java', ...smallJvm, ...useTrustStore, ...classPath] };
   },
