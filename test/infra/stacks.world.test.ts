@@ -1,10 +1,13 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
+import { Runtime } from 'aws-cdk-lib/aws-lambda';
 import config from '../../failover.config.ts';
 import { deploymentNames, unnamedDeployment } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
 import { anchorsOf, pageOf } from '../docs/markdown.ts';
 import { tasks, text } from '../state-machines/definition.ts';
+import { synthesise } from './synthesised.ts';
 import { demoTemplates, functionsIn, grantsIn, stackOf, templateIn } from './templates.ts';
 
 const stacks = await demoTemplates();
@@ -60,6 +63,17 @@ test('the state machine may invoke exactly these functions, and does not log exe
     LoggingConfiguration: { Level: 'ALL', IncludeExecutionData: false },
     TracingConfiguration: { Enabled: true },
   });
+});
+
+test('a CDK that lacks the runtime is reported with the version that package.json requires', () => {
+  const required = JSON.parse(readFileSync('package.json', 'utf8')).peerDependencies['aws-cdk-lib'].slice(1);
+  const { NODEJS_26_X } = Runtime;
+  Object.assign(Runtime, { NODEJS_26_X: undefined });
+  try {
+    expect(() => synthesise(config)).toThrow(`aws-cdk-lib is too old: install ${required} or later`);
+  } finally {
+    Object.assign(Runtime, { NODEJS_26_X });
+  }
 });
 
 test('every function runs on arm64 with Node 26 and ignores endpoint URLs in its environment', () => {
