@@ -2,9 +2,10 @@ import type { Kind } from './contract/backups.ts';
 import type { ClusterSettings, Engine, Tags } from './contract/manifest.ts';
 import type { Region } from './contract/region.ts';
 import type { CreateClusterRequest, RestoreReport } from './contract/restore.ts';
-import type { CallResult, Ports } from './ports.ts';
+import type { Ports } from './ports.ts';
 import type { RestartJournal } from './restart-ports.ts';
 import type { SecurityGroupRules } from './shared/security-rule.ts';
+import type { CallResult } from './views.ts';
 
 /** A snapshot, as ElastiCache describes it. */
 export interface SnapshotView {

@@ -1,7 +1,7 @@
 import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
 import type { Region } from '../../functions/contract/region.ts';
-import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
+import type { CallResult } from '../../functions/views.ts';
 import { type CallTarget, explainFailure, isCredentialFailure, isLocalNetworkFailure } from '../output/failure.ts';
 import { terminal } from '../output/terminal.ts';
 import { shellQuote } from '../output/text.ts';

@@ -1,6 +1,6 @@
 import { records } from '../../functions/aws/records.ts';
-import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
+import type { CallResult } from '../../functions/views.ts';
 import type { Session } from './session.ts';
 
 /** Reads the target of a DNS record from Route 53. Never rejects, and returns within the timeout. */

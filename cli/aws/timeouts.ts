@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { HttpRequest } from '@smithy/core/protocols';
 import { NodeHttpHandler, type NodeHttpHandlerOptions } from '@smithy/node-http-handler';
 import type { Deadlines, Transport } from '../../functions/middleware/transport.ts';
-import type { CallResult } from '../../functions/ports.ts';
+import type { CallResult } from '../../functions/views.ts';
 
 /**
  * Returns the result of a call, or `dark` (unreachable) if it times out. Once `shouldWait` returns false, a slow target

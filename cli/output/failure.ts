@@ -1,7 +1,7 @@
-import type { CallResult } from '../../functions/ports.ts';
 import { classifyCallFailure, isThrottled } from '../../functions/shared/call-result.ts';
 import { describeBlockingPolicy, parseDeniedAction } from '../../functions/shared/denial.ts';
 import { simplifyErrorMessage } from '../../functions/shared/errors.ts';
+import type { CallResult } from '../../functions/views.ts';
 import { terminal, withInterruptWarning } from './terminal.ts';
 import { shellQuote } from './text.ts';
 import { OutcomeUnknown, UsageError } from './usage-error.ts';

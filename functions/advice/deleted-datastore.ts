@@ -1,5 +1,5 @@
-import type { CallResult } from '../ports.ts';
 import { isNoSuchCluster } from '../shared/errors.ts';
+import type { CallResult } from '../views.ts';
 
 type Reads = readonly CallResult<unknown>[];
 

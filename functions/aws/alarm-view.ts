@@ -1,5 +1,5 @@
 import type { CompositeAlarm, LogAlarm, MetricAlarm, MetricDataQuery } from '@aws-sdk/client-cloudwatch';
-import type { AlarmView } from '../ports.ts';
+import type { AlarmView } from '../views.ts';
 import type { DataPoint } from './metric-data.ts';
 import { requireField } from './responses.ts';
 

@@ -6,9 +6,10 @@ import {
   type MetricAlarm,
 } from '@aws-sdk/client-cloudwatch';
 import type { Adapter } from '../middleware/runtime.ts';
-import type { AlarmView, Monitoring } from '../ports.ts';
+import type { Monitoring } from '../ports.ts';
 import { attempt } from '../shared/call-result.ts';
 import { hourMs } from '../shared/time.ts';
+import type { AlarmView } from '../views.ts';
 import {
   type AlarmMetric,
   getAlarmMetric,

@@ -2,9 +2,10 @@ import { GetParametersCommand, type Parameter, PutParameterCommand, SSMClient } 
 import { deploymentNames } from '../contract/deployment.ts';
 import type { Region } from '../contract/region.ts';
 import type { Adapter } from '../middleware/runtime.ts';
-import type { Parameters, Parameter as View } from '../ports.ts';
+import type { Parameters } from '../ports.ts';
 import { attempt } from '../shared/call-result.ts';
 import { retryWhileThrottled } from '../shared/retry-throttled.ts';
+import type { Parameter as View } from '../views.ts';
 import { createBatchedReader } from './batched-reader.ts';
 import { createClientCache } from './clients.ts';
 import { requireField } from './responses.ts';

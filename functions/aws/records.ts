@@ -10,11 +10,12 @@ import {
 } from '@aws-sdk/client-route-53';
 import { RecordBusy, RecordConflict } from '../contract/errors.ts';
 import type { Adapter } from '../middleware/runtime.ts';
-import type { DnsRecords, RecordSet } from '../ports.ts';
+import type { DnsRecords } from '../ports.ts';
 import { isThrottled } from '../shared/call-result.ts';
 import { getErrorMessage } from '../shared/errors.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { retryWhileThrottled } from '../shared/retry-throttled.ts';
+import type { RecordSet } from '../views.ts';
 import { createBatchedReader } from './batched-reader.ts';
 import { createClientCache } from './clients.ts';
 import { hasErrorName, requireField } from './responses.ts';

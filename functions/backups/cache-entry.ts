@@ -1,9 +1,9 @@
 import { findBackedUpDatastore } from '../contract/backup-clusters.ts';
+import type { BackedUpCache } from '../contract/backups.ts';
 import type { Config } from '../contract/config.ts';
+import { UnknownDatastore } from '../contract/errors.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
-import type { LocalCache } from './catalog.ts';
-import { getBackedUpCache } from './catalog.ts';
 
 /** An entry under `backups`, from one Region's point of view. */
 export type BackedUpEntry = (LocalCache & { readonly kind: 'cache' }) | DatastoreCopy;
@@ -37,3 +37,25 @@ export const findDatastoreByCluster = (
   { region, id }: { readonly region: Region; readonly id: string },
 ): string | undefined =>
   Object.entries(datastores).find(([, { replicationGroups }]) => replicationGroups[region] === id)?.[0];
+
+/** A cache under `backups`, together with the local Region. */
+export interface LocalCache {
+  readonly localRegion: Region;
+  readonly name: string;
+  readonly cache: BackedUpCache;
+}
+
+/**
+ * Returns the configured cache with the given name. The name is external input, so inherited fields such as
+ * `constructor` must not match.
+ */
+export const getBackedUpCache = ({ backups = {} }: Config, name: string): BackedUpCache => {
+  const cache = Object.hasOwn(backups, name) ? backups[name] : undefined;
+  if (cache) return cache;
+  const configuredNames = Object.keys(backups).join(', ') || 'none';
+  throw new UnknownDatastore(`no cache under backups is named ${JSON.stringify(name)}; configured: ${configuredNames}`);
+};
+
+/** Lists the backed-up caches that run or can be restored in a Region, with their names. */
+export const listRegionCaches = ({ backups = {} }: Config, region: string): [string, BackedUpCache][] =>
+  Object.entries(backups).filter(([, { replicationGroups }]) => Object.hasOwn(replicationGroups, region));

@@ -1,7 +1,18 @@
-import { type Cluster, getSpareId, listClusterIdsInRegion, type WithClusters } from '../contract/backup-clusters.ts';
+import {
+  type Cluster,
+  getSpareId,
+  getTestClusterId,
+  listCacheClusters,
+  listClusterIdsInRegion,
+  type WithClusters,
+} from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
-import type { ClusterInUse } from '../contract/restore.ts';
+import { UnknownDatastore } from '../contract/errors.ts';
+import type { ClusterInUse, StartedRestore } from '../contract/restore.ts';
+import type { Settings } from '../contract/settings.ts';
+import { isEndpointOf } from '../shared/host.ts';
 import { getFirstCluster } from '../state/published-cluster.ts';
+import { getBackedUpCache } from './cache-entry.ts';
 
 /** Identifies and compares the clusters of a cache. */
 
@@ -52,3 +63,40 @@ export const withKnownSpares = (
   });
   return { ...cache, restore: Object.fromEntries(entries) };
 };
+
+/** Returns a Region's cluster ID from `replicationGroups`. */
+export const getConfiguredClusterId = ({ replicationGroups }: BackedUpCache, region: string): string => {
+  const id = replicationGroups[region];
+  if (id !== undefined) return id;
+  throw new UnknownDatastore(
+    `the cache has no cluster in ${region}, only in ${Object.keys(replicationGroups).join(' and ')}`,
+  );
+};
+
+/**
+ * Whether a host is the ElastiCache endpoint of one of a cache's configured clusters. The ID is the first DNS label, or
+ * follows `master` or `clustercfg`, so this works even if the cluster's Region is down.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Endpoints.html
+ */
+export const isCacheHost = (cache: WithClusters, host: string): boolean =>
+  listCacheClusters(cache).some(({ id }) => isEndpointOf(id, host));
+
+/** Returns the cluster that a run works on. A payload can only choose one of the configured IDs. */
+export const getRunClusterId = (
+  { config, region }: Pick<Settings, 'config' | 'region'>,
+  { cache: name, test, replicationGroupId }: Pick<StartedRestore, 'cache' | 'test' | 'replicationGroupId'>,
+): string => {
+  if (test) return getTestClusterId(config, name);
+  const cache = getBackedUpCache(config, name);
+  return listClusterIdsInRegion(cache, region).includes(replicationGroupId)
+    ? replicationGroupId
+    : getConfiguredClusterId(cache, region);
+};
+
+/**
+ * Whether a cluster's status means that it can serve clients. A cluster keeps serving while ElastiCache takes a
+ * snapshot, which happens daily, can take hours, and may begin right after the cluster is created.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups.html#backups-constraints
+ */
+export const isUsableStatus = (status: string | undefined): boolean =>
+  status === 'available' || status === 'snapshotting';

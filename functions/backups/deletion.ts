@@ -1,7 +1,7 @@
 import { type Advice, type AwsCommand, advice, aws } from '../contract/advice.ts';
 import type { Cluster } from '../contract/backup-clusters.ts';
 import type { Kind } from '../contract/backups.ts';
-import { buildBackupName } from './catalog.ts';
+import { buildBackupName } from './backup-names.ts';
 
 /**
  * The commands that an operator runs to delete a cluster. ElastiCache has different commands for each kind of cluster.

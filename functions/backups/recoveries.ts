@@ -1,7 +1,7 @@
 import type { BackupReport, BackupState } from '../contract/backup-run.ts';
 import type { RestoreReport, RestoreState } from '../contract/restore.ts';
 import type { Recoveries, Recovery } from '../contract/tracked-incidents.ts';
-import type { LocalCache } from './catalog.ts';
+import type { LocalCache } from './cache-entry.ts';
 
 /* What resolves the incident of a backup or a restore, and what a finished run proves. Everything here is pure. */
 

@@ -69,3 +69,7 @@ export const testPrefix = 'restore-test-';
  */
 export const isTestedInRegion = ({ home, restore }: BackedUpCache, region: string): boolean =>
   restore[region] !== undefined && (region !== home || restore[region].spare !== undefined);
+
+/** Returns the Region that a cache's clients do not use, which changes with every cutover. */
+export const getRecoveryRegion = ({ home, replicationGroups }: BackedUpCache, inUse: Region = home): Region =>
+  Object.keys(replicationGroups).find((region) => region !== inUse) ?? home;

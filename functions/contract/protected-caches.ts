@@ -32,3 +32,7 @@ export const listServicesInRegion = (
 /** Without a datastore, the stacks omit the failover workflow, and its health checks and alarms. */
 export const hasDatastores = ({ datastores }: Pick<Config, 'datastores'>): boolean =>
   Object.keys(datastores).length > 0;
+
+/** The manual says to list a datastore's usual primary last in `preference`. */
+export const getHomeRegion = (cache: BackedUpCache | Datastore): Region | undefined =>
+  'home' in cache ? cache.home : (cache.gameDays?.home ?? cache.preference.at(-1));

@@ -2,7 +2,6 @@ import type { PlannedCall, Run } from '../contract/execution.ts';
 import { names, redisKeys } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { getTakeover } from '../contract/takeover.ts';
-import type { MemberView } from '../ports.ts';
 import { getNextAnnouncement } from '../publication/announcement.ts';
 import type { PlannedDns } from '../publication/dns-blockers.ts';
 import { observeDnsClients } from '../publication/dns-clients.ts';
@@ -15,6 +14,7 @@ import { chooseRunEpoch } from '../state/next-epoch.ts';
 import type { Observation } from '../state/observation.ts';
 import { buildPublishedEndpoint, canonicalJson, getLocalParameter, isEncrypted } from '../state/published-parameter.ts';
 import { getReportedPrimary } from '../state/roles.ts';
+import type { MemberView } from '../views.ts';
 
 /** Lists each call that a run would send now to promote this Region, with the value before and after. */
 export const planCalls = (

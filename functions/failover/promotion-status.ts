@@ -14,13 +14,13 @@ import { type Intent, isPromotion } from '../contract/journal.ts';
 import type { RunState } from '../contract/run-state.ts';
 import type { TouchResponse } from '../contract/touch.ts';
 import { isAheadOfApi } from '../decision/promoted.ts';
-import type { CallResult, GroupView, MemberView } from '../ports.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { describeCaughtError, getCaughtErrorMessage, isRejectedCall, isSafeToRetry } from '../shared/errors.ts';
 import { describeCommandFailure } from '../shared/redis-errors.ts';
 import { formatTime } from '../shared/time.ts';
 import { listLocalShards } from '../state/local-region.ts';
 import { getReportedPrimary, getSinglePrimary, isStandalone } from '../state/roles.ts';
+import type { CallResult, GroupView, MemberView } from '../views.ts';
 
 /** The progress of a promotion or a separation. */
 type ChangeProgress =

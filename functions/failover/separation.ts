@@ -5,11 +5,11 @@ import type { Evidence } from '../contract/evidence.ts';
 import type { Intent } from '../contract/journal.ts';
 import type { RunState } from '../contract/run-state.ts';
 import { getSourceVerdict } from '../decision/confirmations.ts';
-import type { CallResult, GroupView } from '../ports.ts';
 import { isDenial, valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
 import type { Observation } from '../state/observation.ts';
 import { findLocalMember, getSinglePrimary, isStandalone } from '../state/roles.ts';
+import type { CallResult, GroupView } from '../views.ts';
 
 interface FailedPromotion {
   readonly failure: Error;

@@ -3,11 +3,11 @@ import type { GameDayMove, SimulatedOutage } from '../contract/game-day.ts';
 import { type Incident, isPromotion } from '../contract/journal.ts';
 import type { Policy } from '../contract/policy.ts';
 import { maxLagMs } from '../decision/guards.ts';
-import type { CallResult } from '../ports.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import type { EffectiveAutomation } from '../state/automation-switch.ts';
 import { getOwnerExecutionArn } from '../state/lock.ts';
 import { applyRenewal } from '../switchover/fence.ts';
+import type { CallResult } from '../views.ts';
 import { isSwitchedOff } from './move.ts';
 
 /**

@@ -5,7 +5,6 @@ import type { FailoverBlocker, Incident } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import { isGameDayPausing } from '../paging/lead/game-day.ts';
 import { hasEnded } from '../paging/outage-log.ts';
-import type { CallResult, GroupView } from '../ports.ts';
 import { isBlocking } from '../problems/problem.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { formatDateTime } from '../shared/time.ts';
@@ -13,6 +12,7 @@ import { describeSwitch, type EffectiveAutomation, mayAct } from '../state/autom
 import { isApprovalObsolete } from '../state/lock.ts';
 import type { ClientAlarm, PublishedResult } from '../state/observation.ts';
 import { getSinglePrimary } from '../state/roles.ts';
+import type { CallResult, GroupView } from '../views.ts';
 
 /** The facts that a game day needs about a member Region. Every member has to follow both moves. */
 export interface MemberFacts {

@@ -2,10 +2,10 @@ import type { GameDay } from '../contract/game-day.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import { getFreshDataPoint } from '../decision/client-alarms.ts';
-import type { AlarmView } from '../ports.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { ClientAlarm } from '../state/observation.ts';
+import type { AlarmView } from '../views.ts';
 
 /** CloudWatch receives and evaluates a period's data within this time after the period ends. */
 const evaluationMs = 2 * minuteMs;

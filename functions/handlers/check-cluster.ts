@@ -5,10 +5,10 @@ import { prerequisites } from '../aws/prerequisites.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { getBackedUpCache, getRunClusterId, isUsableStatus } from '../backups/catalog.ts';
+import { getBackedUpCache } from '../backups/cache-entry.ts';
 import { checkWarmUpFunction } from '../backups/checks/check-prerequisites.ts';
 import { formatRestoreFinding } from '../backups/checks/findings.ts';
-import { isSameCluster, toCluster } from '../backups/clusters.ts';
+import { getRunClusterId, isSameCluster, isUsableStatus, toCluster } from '../backups/clusters.ts';
 import { touchCluster } from '../backups/io/touch-cluster.ts';
 import { evaluateRestoredCluster, evaluateRestoredShards } from '../backups/restore/evaluate-restored.ts';
 import { buildRestoreProgressPage } from '../backups/restore/restore-pages.ts';
@@ -25,7 +25,6 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import type { MemberView } from '../ports.ts';
 import { repeatMs } from '../problems/active-alerts.ts';
 import { isBlocking } from '../problems/problem.ts';
 import { attempt, valueOrUndefined } from '../shared/call-result.ts';
@@ -33,6 +32,7 @@ import { withFullStop } from '../shared/sentence.ts';
 import { formatDateTime, formatDuration, hourMs, minuteMs } from '../shared/time.ts';
 import { readRegionParameter } from '../state/io/read-published.ts';
 import { getPublishedCluster } from '../state/published-cluster.ts';
+import type { MemberView } from '../views.ts';
 
 type HandlerPorts = Pick<
   BackupPorts,

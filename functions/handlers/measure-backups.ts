@@ -9,7 +9,7 @@ import { parameters } from '../aws/parameters.ts';
 import { prerequisites } from '../aws/prerequisites.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
-import { listRegionCaches } from '../backups/catalog.ts';
+import { listRegionCaches } from '../backups/cache-entry.ts';
 import {
   checkRestoreReadiness,
   passIntervalMs,

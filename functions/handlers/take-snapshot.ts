@@ -1,7 +1,7 @@
 import { objects } from '../aws/objects.ts';
 import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { getBackedUpCache } from '../backups/catalog.ts';
+import { getBackedUpCache } from '../backups/cache-entry.ts';
 import { checkBackupDeadline, hasManifest } from '../backups/io/read-backups.ts';
 import { listBackupSources } from '../contract/backup-clusters.ts';
 import { BackupInput, type Progress } from '../contract/backup-run.ts';

@@ -4,7 +4,8 @@ import { WitnessRequest, type WitnessResponse } from '../contract/witness.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import type { CallResult, MemberView, Ports } from '../ports.ts';
+import type { Ports } from '../ports.ts';
+import type { CallResult, MemberView } from '../views.ts';
 
 /**
  * Checks a Region's ElastiCache API from a Region without members, and checks the local API at the same time. If the

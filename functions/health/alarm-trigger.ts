@@ -2,8 +2,8 @@ import * as z from 'zod';
 import type { Config } from '../contract/config.ts';
 import { names } from '../contract/names.ts';
 import { getFreshDataPoint } from '../decision/client-alarms.ts';
-import type { AlarmView } from '../ports.ts';
 import { listDatastoresInRegion } from '../state/observation.ts';
+import type { AlarmView } from '../views.ts';
 
 const state = z.object({ value: z.string(), timestamp: z.string() });
 

@@ -1,10 +1,10 @@
 import type { ActiveAlert, Outage, ProbeMemory } from '../contract/journal.ts';
 import type { ShardReading, TouchResponse } from '../contract/touch.ts';
 import { isLoading } from '../decision/heartbeat.ts';
-import type { CallResult } from '../ports.ts';
 import { listPagedAlerts } from '../problems/active-alerts.ts';
 import type { ProblemName } from '../problems/problem.ts';
 import { describeCommandFailure } from '../shared/redis-errors.ts';
+import type { CallResult } from '../views.ts';
 
 /**
  * Returns the reason that a `Probe` check was incomplete, or undefined if it was complete. While this Region is

@@ -6,7 +6,6 @@ import { getLastProgressTime, getMissedInvocationGapMs, getProbeIntervalMs } fro
 import { hasUnwritableShard, wasPathWorking, wasWriteRejected } from '../decision/probe-history.ts';
 import { getLatestIntent, isAheadOfApi, isAwaitingRoleUpdate, withActualRoles } from '../decision/promoted.ts';
 import { discountLocalWrites, getIdleWindowMs } from '../decision/replication.ts';
-import type { CallResult, GroupView } from '../ports.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
 import { describeWriteRejection, isAuthError } from '../shared/redis-errors.ts';
@@ -14,6 +13,7 @@ import { formatDuration, minuteMs } from '../shared/time.ts';
 import type { PublishedResult } from '../state/observation.ts';
 import { findHighestEpochValue } from '../state/published-parameter.ts';
 import { getReportedPrimary, getSinglePrimary } from '../state/roles.ts';
+import type { CallResult, GroupView } from '../views.ts';
 import type { AvailabilitySignals } from './availability.ts';
 import { toDataSignal } from './signals.ts';
 

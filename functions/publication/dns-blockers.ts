@@ -2,10 +2,10 @@ import type { Dns, Takeover } from '../contract/cache-access.ts';
 import type { FailoverBlocker } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { DnsLookup } from '../contract/touch.ts';
-import type { CallResult } from '../ports.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { describeSwitch, type EffectiveAutomation, mayAct } from '../state/automation-switch.ts';
+import type { CallResult } from '../views.ts';
 
 /** The DNS record in Route 53: its current target, and anything that would prevent a run from changing it. */
 export type PlannedDns = CallResult<{ readonly target: string | undefined; readonly blocker: string | undefined }>;

@@ -1,12 +1,12 @@
 import { names } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import type { RecordSet } from '../ports.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch, isSameEpoch, parseEpoch } from '../shared/epoch.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { isConfirmed } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
 import { isHostOf } from '../state/published-parameter.ts';
+import type { RecordSet } from '../views.ts';
 
 /** The change that the DNS record and its epoch record need. */
 export type DnsChange =

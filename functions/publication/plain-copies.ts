@@ -3,9 +3,9 @@ import type { Datastore } from '../contract/config.ts';
 import { addressMembers, names, type PlainMember } from '../contract/names.ts';
 import { listPlainParameterMembers, type PlainParameterSettings } from '../contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import type { Parameter } from '../ports.ts';
 import { getPublishedCluster } from '../state/published-cluster.ts';
 import { getTargetHost, lacksRequiredTls } from '../state/published-parameter.ts';
+import type { Parameter } from '../views.ts';
 
 /** The plain parameters, for clients that cannot parse JSON. */
 

@@ -1,8 +1,8 @@
 import { formatAwsCommand } from '../contract/advice.ts';
 import type { Datastore } from '../contract/config.ts';
 import type { Region } from '../contract/region.ts';
-import type { MemberView, ParameterGroup } from '../ports.ts';
 import { buildLowerMinReplicasCommand, minReplicas } from '../shared/min-replicas.ts';
+import type { MemberView, ParameterGroup } from '../views.ts';
 
 /** A member's cluster, with the user names from its user groups. */
 export interface Member extends MemberView {

@@ -5,8 +5,8 @@ import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
 import { findRecentIneligibility } from '../decision/candidate.ts';
 import { findGuardViolations } from '../decision/guards.ts';
-import type { CallResult } from '../ports.ts';
 import { isReplicationProblem } from '../readiness/replication.ts';
+import type { CallResult } from '../views.ts';
 
 /**
  * Other Regions do not wait for a Region that cannot take over. Only that Region can check its own cache, credentials

@@ -1,7 +1,8 @@
+import { getHomeRegion } from '../contract/protected-caches.ts';
 import type { RemainingTasks } from '../contract/recovery.ts';
 import type { Region } from '../contract/region.ts';
 import type { RecoveryCheck } from '../recovery/plan-pages.ts';
-import { getHomeRegion, listRemaining, standbyFaults } from '../recovery/remaining.ts';
+import { listRemaining, standbyFaults } from '../recovery/remaining.ts';
 import { getHighestEpochParameter } from '../state/published-parameter.ts';
 import type { AppliedPass, PlannedPass } from './pass.ts';
 

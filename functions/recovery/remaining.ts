@@ -1,9 +1,9 @@
 import type { ClusterView } from '../backup-ports.ts';
 import type { Cluster } from '../contract/backup-clusters.ts';
 import { type BackedUpCache, parseIntervalMs } from '../contract/backups.ts';
-import type { Datastore } from '../contract/config.ts';
 import type { Incident, Intent } from '../contract/journal.ts';
 import type { Manifest } from '../contract/manifest.ts';
+import { getHomeRegion } from '../contract/protected-caches.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { RemainingTask, RemainingTasks } from '../contract/recovery.ts';
 import type { Region } from '../contract/region.ts';
@@ -53,10 +53,6 @@ export interface CacheFacts extends Facts {
 
 /** The problems of a standby that rule out a switchover to it. */
 export const standbyFaults: readonly string[] = ['StandbyDown', 'ReplicationStopped'];
-
-/** The manual says to list a datastore's usual primary last in `preference`. */
-export const getHomeRegion = (cache: BackedUpCache | Datastore): Region | undefined =>
-  'home' in cache ? cache.home : (cache.gameDays?.home ?? cache.preference.at(-1));
 
 const listDatastoreTasks = (facts: DatastoreFacts): RemainingTasks => {
   const { name, datastore, parameter, journals } = facts;

@@ -1,6 +1,6 @@
 import type { Restart } from '../contract/restarts.ts';
-import type { CallResult } from '../ports.ts';
 import type { ServiceView } from '../restart-ports.ts';
+import type { CallResult } from '../views.ts';
 import { isIdle, isStartedAfterChange } from './rollout.ts';
 
 /**

@@ -2,10 +2,10 @@ import { formatServiceName } from '../contract/ecs-services.ts';
 import { addressMembers, hostMembers, iamAuthMembers, type PlainMember } from '../contract/names.ts';
 import type { ListedService } from '../contract/protected-caches.ts';
 import type { Region } from '../contract/region.ts';
-import type { CallResult } from '../ports.ts';
 import type { Finding } from '../problems/problem.ts';
 import type { ContainerView, ServiceView } from '../restart-ports.ts';
 import { isDenial } from '../shared/call-result.ts';
+import type { CallResult } from '../views.ts';
 import { findDeploymentFailure } from './rollout.ts';
 import {
   type Definition,

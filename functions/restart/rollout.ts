@@ -1,8 +1,8 @@
 import type { Restart, StuckReason } from '../contract/restarts.ts';
-import type { CallResult } from '../ports.ts';
 import type { DeploymentView, ServiceView } from '../restart-ports.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { hourMs, minuteMs } from '../shared/time.ts';
+import type { CallResult } from '../views.ts';
 
 /** Tracks the outcome of a rollout. Nothing in this file causes another ECS call. */
 

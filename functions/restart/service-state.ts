@@ -6,8 +6,8 @@ import type { Region } from '../contract/region.ts';
 import type { Restart, RestartRecord, ServiceRecord } from '../contract/restarts.ts';
 import { usesCurrentEndpoint } from '../paging/lead/groups.ts';
 import { listFindingsForCache } from '../paging/lead/restart-blockers.ts';
-import type { CallResult } from '../ports.ts';
 import { formatDuration, getTimestampAgeMs, minuteMs } from '../shared/time.ts';
+import type { CallResult } from '../views.ts';
 import { getRecordedHost, getTaskAddress } from './changes.ts';
 
 /**

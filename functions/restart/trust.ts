@@ -1,8 +1,8 @@
 import type { PublishedHost } from '../contract/restarts.ts';
-import type { CallResult, MemberView } from '../ports.ts';
 import type { PlainParameterSource } from '../publication/plain-copies.ts';
 import { isNoSuchCluster } from '../shared/errors.ts';
 import { lacksRequiredTls, listEndpointHosts, matchesEndpoints } from '../state/published-parameter.ts';
+import type { CallResult, MemberView } from '../views.ts';
 
 /**
  * Decides whether a restart may give the parameters to every task. Users can write them, but a restart is withheld only

@@ -1,6 +1,6 @@
 import { isThrottlingError } from '@smithy/core/retry';
 import { sanitiseLine } from '../contract/sanitise-line.ts';
-import type { CallResult } from '../ports.ts';
+import type { CallResult } from '../views.ts';
 import { describeFailure, getErrorMessage, isNetworkFailure, simplifyErrorMessage } from './errors.ts';
 
 /**

@@ -1,4 +1,5 @@
-import type { CallResult, Ports } from '../ports.ts';
+import type { Ports } from '../ports.ts';
+import type { CallResult } from '../views.ts';
 import { isThrottled } from './call-result.ts';
 
 type RetryOptions = Pick<Ports, 'clock'> & { readonly maxPauseMs?: number; readonly maxRetryMs?: number };

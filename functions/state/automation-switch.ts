@@ -1,8 +1,8 @@
 import { Switch } from '../contract/operator-parameters.ts';
 import { Automation } from '../contract/policy.ts';
 import { formatZodIssues } from '../contract/problems.ts';
-import type { CallResult, Parameter } from '../ports.ts';
 import { dayMs, formatDateTime } from '../shared/time.ts';
+import type { CallResult, Parameter } from '../views.ts';
 import type { Observation } from './observation.ts';
 
 /** Ordered from the most restrictive to the most permissive. */

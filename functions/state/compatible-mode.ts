@@ -1,5 +1,5 @@
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import type { MemberView } from '../ports.ts';
+import type { MemberView } from '../views.ts';
 
 type Endpoints = Pick<PublishedEndpoint, 'primary' | 'reader' | 'configuration'> & Pick<MemberView, 'cluster'>;
 

@@ -1,8 +1,8 @@
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
-import type { MemberView } from '../ports.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
+import type { MemberView } from '../views.ts';
 import type { Observation } from './observation.ts';
 import {
   findHighestEpochValue,

@@ -6,10 +6,10 @@ import { parseJson } from '../contract/parse-json.ts';
 import { formatZodIssues } from '../contract/problems.ts';
 import { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
-import type { CallResult, MemberView, Parameter } from '../ports.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
 import { normalizeHost } from '../shared/host.ts';
+import type { CallResult, MemberView, Parameter } from '../views.ts';
 import { selectEndpoints } from './compatible-mode.ts';
 import type { Observation, PublishedResult } from './observation.ts';
 

@@ -1,7 +1,7 @@
 import type { ReportedEndpoints } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
-import type { MemberView } from '../ports.ts';
+import type { MemberView } from '../views.ts';
 import { canonicalJson, listEndpointHosts, matchesEndpoints } from './published-parameter.ts';
 
 /**

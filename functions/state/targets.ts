@@ -1,7 +1,7 @@
 import type { Access } from '../contract/config.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Credentials, Target } from '../contract/touch.ts';
-import type { CallResult, MemberView } from '../ports.ts';
+import type { CallResult, MemberView } from '../views.ts';
 
 interface ConnectionAuth {
   readonly access: Access;

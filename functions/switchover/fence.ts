@@ -1,8 +1,8 @@
 import type { SwitchoverEvidence } from '../contract/evidence.ts';
 import type { ChangeCount, Fence, FencedShard, FenceResponse } from '../contract/fence.ts';
-import type { CallResult } from '../ports.ts';
 import { describeCommandFailure } from '../shared/redis-errors.ts';
 import { pingBytes } from '../shared/replication-info.ts';
+import type { CallResult } from '../views.ts';
 
 /** A primary sends a PING every ten seconds by default, and at most one per second. */
 const minPingIntervalMs = 1000;

@@ -1,7 +1,7 @@
 import { DeleteReplicationGroupCommand, ElastiCacheClient } from '@aws-sdk/client-elasticache';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
-import { getBackedUpCache } from '../../functions/backups/catalog.ts';
+import { getBackedUpCache } from '../../functions/backups/cache-entry.ts';
 import type { Client } from '../../sandbox/drill/clients/redis-client.ts';
 import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';

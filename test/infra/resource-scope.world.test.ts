@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import seven from '../../bench/footprint/seven-caches.config.ts';
-import { buildBackupName } from '../../functions/backups/catalog.ts';
+import { buildBackupName } from '../../functions/backups/backup-names.ts';
 import { names } from '../../functions/contract/names.ts';
 import { holdersIn } from './holder.ts';
 import { memberStack } from './synthesised.ts';

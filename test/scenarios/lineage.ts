@@ -1,4 +1,4 @@
-import { buildBackupName } from '../../functions/backups/catalog.ts';
+import { buildBackupName } from '../../functions/backups/backup-names.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { minute, untilPaged } from './moves.ts';
 

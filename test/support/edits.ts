@@ -1,7 +1,7 @@
-import type { MemberView } from '../../functions/ports.ts';
 import { markRefutedParameters } from '../../functions/state/edited-parameter.ts';
 import type { Observation } from '../../functions/state/observation.ts';
 import { updateReportedEndpoints } from '../../functions/state/reported-endpoints.ts';
+import type { MemberView } from '../../functions/views.ts';
 import { east, memberView, west } from './sessions.ts';
 import { type Facts, observation } from './standing.ts';
 

@@ -1,6 +1,7 @@
 import type { Message } from '../../functions/contract/message.ts';
 import type { Settings } from '../../functions/contract/settings.ts';
-import type { AlarmView, Dimensions, MetricValue, Ports } from '../../functions/ports.ts';
+import type { Dimensions, Ports } from '../../functions/ports.ts';
+import type { AlarmView, MetricValue } from '../../functions/views.ts';
 import { functionsTwin, type Reality, separationTwin, topologyTwin } from './ports/caches.ts';
 import { Hooks } from './ports/hooks.ts';
 import { type JournalTwin, journalTwin } from './ports/journal.ts';

@@ -2,8 +2,8 @@ import type { ProbeMemory } from '../../functions/contract/journal.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { ShardReading, TouchResponse } from '../../functions/contract/touch.ts';
 import type { WitnessResponse } from '../../functions/contract/witness.ts';
-import type { CallResult } from '../../functions/ports.ts';
 import type { Observation } from '../../functions/state/observation.ts';
+import type { CallResult } from '../../functions/views.ts';
 import { ago, east, endpointOf, groupView, memberView, metricAlarm, now, outside, sessions, west } from './sessions.ts';
 
 export const answered = <T>(value: T): CallResult<T> => ({ outcome: 'answered', value });

@@ -1,7 +1,7 @@
 import type { RegionStatus } from '../../cli/inspect/datastore/read-region.ts';
 import config from '../../failover.config.ts';
 import type { Incident, ProbeMemory } from '../../functions/contract/journal.ts';
-import type { CallResult } from '../../functions/ports.ts';
+import type { CallResult } from '../../functions/views.ts';
 
 export const now = Date.parse('2026-11-23T12:00:00Z');
 export const [east, west] = ['us-east-1', 'us-west-2'];

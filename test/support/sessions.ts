@@ -1,5 +1,5 @@
 import { Config, type Datastore } from '../../functions/contract/config.ts';
-import type { AlarmView, GroupView, MemberView } from '../../functions/ports.ts';
+import type { AlarmView, GroupView, MemberView } from '../../functions/views.ts';
 
 /** A realistic date, so that a mistake in date arithmetic does not pass by accident. */
 export const now = Date.parse('2026-11-23T12:00:00.000Z');

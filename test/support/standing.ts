@@ -1,11 +1,11 @@
 import { expect } from '@jest/globals';
 import type { Intent, ReconcileMemory } from '../../functions/contract/journal.ts';
 import { assessObservation } from '../../functions/health/assess-observation.ts';
-import type { CallResult, GroupView } from '../../functions/ports.ts';
 import type { PlanInput, ReconcileAction } from '../../functions/reconcile/action.ts';
 import { planReconcile } from '../../functions/reconcile/plan.ts';
 import { findHighestEpoch } from '../../functions/shared/epoch.ts';
 import type { Observation } from '../../functions/state/observation.ts';
+import type { CallResult, GroupView } from '../../functions/views.ts';
 import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from './readings.ts';
 import { east, groupView, instant, memberView, now, west } from './sessions.ts';
 

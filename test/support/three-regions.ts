@@ -1,7 +1,7 @@
 import type { Datastore } from '../../functions/contract/config.ts';
 import { Config } from '../../functions/contract/config.ts';
-import type { GroupView } from '../../functions/ports.ts';
 import type { Observation } from '../../functions/state/observation.ts';
+import type { GroupView } from '../../functions/views.ts';
 import { type Stage, stage } from './ports.ts';
 import { answered, failed, primaryLost, probeMemory, recordOf, witnessAnswer } from './readings.ts';
 import { ago, config, east, sessions, west } from './sessions.ts';

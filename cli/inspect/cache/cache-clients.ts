@@ -1,5 +1,9 @@
-import { isUsableStatus } from '../../../functions/backups/catalog.ts';
-import { formatClusterLocation, getIdIfAmbiguous, isSameCluster } from '../../../functions/backups/clusters.ts';
+import {
+  formatClusterLocation,
+  getIdIfAmbiguous,
+  isSameCluster,
+  isUsableStatus,
+} from '../../../functions/backups/clusters.ts';
 import { findUnresolvedLoss } from '../../../functions/backups/take/suspect-backup.ts';
 import { isRegionOutage } from '../../../functions/backups/watch/severity.ts';
 import type { AvailabilityVerdict, ClientGroup } from '../../../functions/contract/availability.ts';

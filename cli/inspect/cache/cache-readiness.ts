@@ -10,7 +10,6 @@ import {
 import {
   checkRecoveryRegionClusters,
   describeTestBlocker,
-  getRecoveryRegion,
   recoveryRegionSubjects,
 } from '../../../functions/backups/checks/recovery-region.ts';
 import {
@@ -23,7 +22,7 @@ import { buildCreateRequest } from '../../../functions/backups/restore/create-cl
 import { getStateSinceBackup } from '../../../functions/backups/restore/last-known-state.ts';
 import { listChangeWarnings } from '../../../functions/backups/restore/warnings.ts';
 import { advice, getAdviceParts, print } from '../../../functions/contract/advice.ts';
-import { getSpareId, isTestedInRegion } from '../../../functions/contract/backup-clusters.ts';
+import { getRecoveryRegion, getSpareId, isTestedInRegion } from '../../../functions/contract/backup-clusters.ts';
 import { parseIntervalMs } from '../../../functions/contract/backups.ts';
 import { entersIsolatedNetwork, listPrivateZoneWarnings } from '../../../functions/contract/isolation.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';

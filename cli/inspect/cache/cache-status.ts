@@ -2,10 +2,10 @@ import { type DescribedCluster, isClusterIdFree } from '../../../functions/backu
 import { describePassedTest } from '../../../functions/backups/checks/findings.ts';
 import { getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
 import type { KeyLoss } from '../../../functions/contract/lineage.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
 import { getPublishedCluster } from '../../../functions/state/published-cluster.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
 import { selectNotes } from '../../output/notes.ts';
 import { indented, type Line, type Piece, table } from '../../output/text.ts';

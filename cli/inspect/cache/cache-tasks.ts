@@ -1,6 +1,5 @@
 import { isClusterIdFree } from '../../../functions/backups/advice/restore-targets.ts';
-import { isUsableStatus } from '../../../functions/backups/catalog.ts';
-import { getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
+import { getIdIfAmbiguous, isUsableStatus } from '../../../functions/backups/clusters.ts';
 import { isUnderHalf } from '../../../functions/backups/restore/compare-clusters.ts';
 import { type Advice, advice } from '../../../functions/contract/advice.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';

@@ -3,9 +3,9 @@ import { markAbandonedClusterBackups, type StoredBackup } from '../../../functio
 import { readBackups } from '../../../functions/backups/io/read-backups.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { findHighestEpochValue } from '../../../functions/state/published-parameter.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import type { Session } from '../../aws/session.ts';
 import { readParameters } from './read-cache.ts';

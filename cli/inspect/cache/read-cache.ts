@@ -5,8 +5,8 @@ import { restores } from '../../../functions/aws/restores.ts';
 import type { ClusterView, RestoreExecution, Restores } from '../../../functions/backup-ports.ts';
 import { discardIfSuperseded } from '../../../functions/backups/advice/next-step.ts';
 import { chooseRestoreTarget, type DescribedCluster } from '../../../functions/backups/advice/restore-targets.ts';
+import type { LocalCache } from '../../../functions/backups/cache-entry.ts';
 import { getBackedUpEntry } from '../../../functions/backups/cache-entry.ts';
-import type { LocalCache } from '../../../functions/backups/catalog.ts';
 import type { StoredBackup } from '../../../functions/backups/choose-backup.ts';
 import {
   findLatestGoodBackup,
@@ -41,7 +41,6 @@ import type { Manifest } from '../../../functions/contract/manifest.ts';
 import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import type { LastTests, RestoreCheck, RestoreFinding } from '../../../functions/contract/restore-checks.ts';
-import type { AlarmView, CallResult } from '../../../functions/ports.ts';
 import { hasForeignHost } from '../../../functions/publication/edits.ts';
 import type { RegionalServiceState, RegionServices } from '../../../functions/restart/service-state.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
@@ -56,6 +55,7 @@ import {
   isEncrypted,
   isInvalidParameter,
 } from '../../../functions/state/published-parameter.ts';
+import type { AlarmView, CallResult } from '../../../functions/views.ts';
 import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { openRegionJournal } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';

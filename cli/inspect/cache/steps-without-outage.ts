@@ -5,8 +5,7 @@ import {
   canRecoverKeys,
   describeRollbackBackup,
 } from '../../../functions/backups/advice/rollback.ts';
-import { isUsableStatus } from '../../../functions/backups/catalog.ts';
-import { isSameCluster } from '../../../functions/backups/clusters.ts';
+import { isSameCluster, isUsableStatus } from '../../../functions/backups/clusters.ts';
 import type { Advice, Severity } from '../../../functions/contract/advice.ts';
 import { advice, gdf } from '../../../functions/contract/advice.ts';
 import type { KeyLoss } from '../../../functions/contract/lineage.ts';

@@ -1,7 +1,6 @@
 import type { DescribedCluster } from '../../../functions/backups/advice/restore-targets.ts';
 import { isClusterIdFree } from '../../../functions/backups/advice/restore-targets.ts';
-import { isUsableStatus } from '../../../functions/backups/catalog.ts';
-import { isSameCluster } from '../../../functions/backups/clusters.ts';
+import { isSameCluster, isUsableStatus } from '../../../functions/backups/clusters.ts';
 import { type Advice, advice } from '../../../functions/contract/advice.ts';
 import { mayHaveFixedHost } from '../../../functions/contract/fixed-host.ts';
 import { acceptCaveat, entersIsolatedNetwork } from '../../../functions/contract/isolation.ts';

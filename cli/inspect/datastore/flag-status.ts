@@ -3,8 +3,8 @@ import type { Availability } from '../../../functions/contract/availability.ts';
 import type { Datastore } from '../../../functions/contract/config.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { getTakeover } from '../../../functions/contract/takeover.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { attempt } from '../../../functions/shared/call-result.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import type { Session } from '../../aws/session.ts';
 
 /**

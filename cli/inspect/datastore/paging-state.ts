@@ -3,8 +3,8 @@ import { type Deployment, deploymentNames } from '../../../functions/contract/de
 import type { ReconcileMemory } from '../../../functions/contract/journal.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { attempt } from '../../../functions/shared/call-result.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import { openRegionJournal } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';
 import { getAdapter } from '../../aws/shared.ts';

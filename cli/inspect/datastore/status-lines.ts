@@ -1,9 +1,9 @@
 import { type Incident, type Intent, isPromotion } from '../../../functions/contract/journal.ts';
 import { getApprovalDeadline } from '../../../functions/paging/deadline.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { getPendingApproval } from '../../../functions/reconcile/approval-request.ts';
 import { isDenial, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { mayAct } from '../../../functions/state/automation-switch.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
 import { formatRunbookReference } from '../../output/format-advice.ts';
 import { selectNotes } from '../../output/notes.ts';

@@ -1,10 +1,10 @@
 import type { Automation } from '../../../functions/contract/policy.ts';
-import type { CallResult, Parameter } from '../../../functions/ports.ts';
 import {
   type EffectiveAutomation,
   getEffectiveAutomation,
   parseSwitch,
 } from '../../../functions/state/automation-switch.ts';
+import type { CallResult, Parameter } from '../../../functions/views.ts';
 import { formatCompactTime } from '../../output/text.ts';
 
 /** A Region's automation settings as read by gdf. `configured` is the deployed mode, if known. */

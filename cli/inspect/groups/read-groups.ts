@@ -11,7 +11,7 @@ import {
 import { readAllItems } from '../../../functions/aws/paginate.ts';
 import { ignoreError } from '../../../functions/aws/responses.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import type { CallResult } from '../../../functions/ports.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import { mapWithConcurrency } from '../../aws/concurrency.ts';
 import { type Aws, callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { retryIfThrottled } from '../../aws/retry-throttled.ts';

@@ -1,5 +1,5 @@
-import { getRecoveryRegion } from '../../../functions/backups/checks/recovery-region.ts';
 import { isObserved } from '../../../functions/contract/availability.ts';
+import { getRecoveryRegion } from '../../../functions/contract/backup-clusters.ts';
 import type { Outage } from '../../../functions/contract/journal.ts';
 import { listLaggingServices, usesCurrentEndpoint } from '../../../functions/paging/lead/groups.ts';
 import type { Headline } from '../../../functions/paging/lead/headline.ts';

@@ -1,6 +1,7 @@
 import type { Advice, Audience } from '../../../functions/contract/advice.ts';
 import { advice, gdf, print } from '../../../functions/contract/advice.ts';
 import { type Availability, isObserved } from '../../../functions/contract/availability.ts';
+import { getHomeRegion } from '../../../functions/contract/protected-caches.ts';
 import type { RemainingTask, RemainingTasks } from '../../../functions/contract/recovery.ts';
 import { listLaggingServices } from '../../../functions/paging/lead/groups.ts';
 import type { Headline, HeadlineInput } from '../../../functions/paging/lead/headline.ts';
@@ -11,7 +12,6 @@ import {
   listRegionsWithoutPath,
 } from '../../../functions/paging/lead/reachability.ts';
 import { describeRemainingTasks } from '../../../functions/paging/lead/remaining-tasks.ts';
-import { getHomeRegion } from '../../../functions/recovery/remaining.ts';
 import { isSplitFinding } from '../../../functions/restart/split-caches.ts';
 import { formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
 import { formatOwnNotes, isUrgent, type Note } from '../../output/notes.ts';

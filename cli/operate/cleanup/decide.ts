@@ -4,7 +4,6 @@ import { isUnderHalf } from '../../../functions/backups/restore/compare-clusters
 import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { usesCurrentEndpoint } from '../../../functions/paging/lead/groups.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { getAlertName } from '../../../functions/problems/problem.ts';
 import type { RegionalServiceState } from '../../../functions/restart/service-state.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
@@ -12,6 +11,7 @@ import { isHostOfCluster, normalizeHost } from '../../../functions/shared/host.t
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { getPublishedCluster } from '../../../functions/state/published-cluster.ts';
 import { isHostOf, listEndpointHosts } from '../../../functions/state/published-parameter.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import {
   findCacheOutage,
   findOpenKeyLoss,

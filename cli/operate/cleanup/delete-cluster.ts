@@ -5,8 +5,8 @@ import {
   ElastiCacheClient,
 } from '@aws-sdk/client-elasticache';
 import type { TypedCluster } from '../../../functions/backups/deletion.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { attempt } from '../../../functions/shared/call-result.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import type { Session } from '../../aws/session.ts';
 
 /**

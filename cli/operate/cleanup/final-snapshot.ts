@@ -3,8 +3,8 @@ import { createNodeSnapshots } from '../../../functions/aws/kinds/node-snapshots
 import { createServerlessSnapshots } from '../../../functions/aws/kinds/serverless-snapshots.ts';
 import { ignoreIfInProgress } from '../../../functions/aws/snapshots.ts';
 import { buildFinalSnapshotName } from '../../../functions/backups/deletion.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import type { Session } from '../../aws/session.ts';
 import type { Evidence } from './read-clusters.ts';
 

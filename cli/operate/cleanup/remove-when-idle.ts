@@ -1,8 +1,8 @@
 import { clusters } from '../../../functions/aws/clusters.ts';
 import { buildSecondSnapshotName } from '../../../functions/backups/deletion.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { isDenial, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { hourMs, minuteMs } from '../../../functions/shared/time.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import { pause } from '../../aws/concurrency.ts';
 import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import type { Session } from '../../aws/session.ts';

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isClusterDown } from '../../../functions/backups/advice/condition.ts';
 import { listRecoveryClusters } from '../../../functions/backups/advice/restore-targets.ts';
-import { getRecoveryRegion } from '../../../functions/backups/checks/recovery-region.ts';
 import {
   formatRestoreTestAdvice,
   formatUntestedWarning,
 } from '../../../functions/backups/checks/restore-test-status.ts';
 import { type Advice, advice, gdf, runbookSection } from '../../../functions/contract/advice.ts';
+import { getRecoveryRegion } from '../../../functions/contract/backup-clusters.ts';
 import { entersIsolatedNetwork } from '../../../functions/contract/isolation.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { gdfCommand, gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';

@@ -1,7 +1,7 @@
 import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import type { Session } from '../../aws/session.ts';
 import { explainFailure } from '../../output/failure.ts';
 import { describeRunningGameDay, type RunningGameDay, readGameDay } from '../../runs/running-game-day.ts';

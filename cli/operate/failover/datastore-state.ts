@@ -1,9 +1,9 @@
 import { topology } from '../../../functions/aws/topology.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { withCorrectedViews } from '../../../functions/health/probe-signals.ts';
-import type { CallResult, GroupView } from '../../../functions/ports.ts';
 import type { DatastoreContext } from '../../../functions/state/observation.ts';
 import { getReportedPrimary } from '../../../functions/state/roles.ts';
+import type { CallResult, GroupView } from '../../../functions/views.ts';
 import { readRegionIncident } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';
 import type { NamedDatastore } from '../../config/datastores.ts';

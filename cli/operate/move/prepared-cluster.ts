@@ -1,5 +1,5 @@
-import { isUsableStatus } from '../../../functions/backups/catalog.ts';
 import type { StoredBackup } from '../../../functions/backups/choose-backup.ts';
+import { isUsableStatus } from '../../../functions/backups/clusters.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';

@@ -1,6 +1,10 @@
-import { describeSettingsToAdd, getRecoveryRegion } from '../../../functions/backups/checks/recovery-region.ts';
+import { describeSettingsToAdd } from '../../../functions/backups/checks/recovery-region.ts';
 import { getSiblingCluster, isSameCluster } from '../../../functions/backups/clusters.ts';
-import { findBackedUpDatastore, listCacheClusters } from '../../../functions/contract/backup-clusters.ts';
+import {
+  findBackedUpDatastore,
+  getRecoveryRegion,
+  listCacheClusters,
+} from '../../../functions/contract/backup-clusters.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { getFirstCluster } from '../../../functions/state/published-cluster.ts';
 import { warnOnConfigDrift } from '../../aws/deployed.ts';

@@ -1,14 +1,12 @@
 import type { ClusterView } from '../../../functions/backup-ports.ts';
 import { stillHasData } from '../../../functions/backups/advice/condition.ts';
 import { cutoverRiskCaveat } from '../../../functions/backups/advice/requests.ts';
-import { isUsableStatus } from '../../../functions/backups/catalog.ts';
 import { formatRestoreFinding } from '../../../functions/backups/checks/findings.ts';
-import { getRecoveryRegion } from '../../../functions/backups/checks/recovery-region.ts';
 import { formatUntestedWarning, shortTtlHint } from '../../../functions/backups/checks/restore-test-status.ts';
-import { getIdIfAmbiguous, isSameCluster } from '../../../functions/backups/clusters.ts';
+import { getIdIfAmbiguous, isSameCluster, isUsableStatus } from '../../../functions/backups/clusters.ts';
 import { introduceDeletion, listDeletionSteps } from '../../../functions/backups/deletion.ts';
 import { describeOrigin } from '../../../functions/backups/restore/empty.ts';
-import { type Cluster, getSpareId } from '../../../functions/contract/backup-clusters.ts';
+import { type Cluster, getRecoveryRegion, getSpareId } from '../../../functions/contract/backup-clusters.ts';
 import { acceptCaveat, describeIsolation, entersIsolatedNetwork } from '../../../functions/contract/isolation.ts';
 import { emptyOrigin } from '../../../functions/contract/lineage.ts';
 import type { Region } from '../../../functions/contract/region.ts';

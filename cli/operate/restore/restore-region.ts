@@ -1,7 +1,8 @@
-import { describeSettingsToAdd, getRecoveryRegion } from '../../../functions/backups/checks/recovery-region.ts';
+import { describeSettingsToAdd } from '../../../functions/backups/checks/recovery-region.ts';
 import { getSiblingCluster, isSameCluster } from '../../../functions/backups/clusters.ts';
 import {
   findBackedUpDatastore,
+  getRecoveryRegion,
   isTestedInRegion,
   listCacheClusters,
 } from '../../../functions/contract/backup-clusters.ts';

@@ -6,8 +6,8 @@ import {
   Route53Client,
 } from '@aws-sdk/client-route-53';
 import { readAllPages } from '../../../functions/aws/paginate.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { normalizeHost } from '../../../functions/shared/host.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import { type Aws, callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { retryIfThrottled } from '../../aws/retry-throttled.ts';
 import type { ReadFailure } from './read-failures.ts';

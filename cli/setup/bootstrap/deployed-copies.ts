@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Config } from '../../../functions/contract/config.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { isStackMissing } from '../../aws/deployed.ts';
 import { readDeployedConfig } from '../draft/deployed-config.ts';

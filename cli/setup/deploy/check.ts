@@ -1,5 +1,5 @@
-import type { CallResult } from '../../../functions/ports.ts';
 import { isDenial } from '../../../functions/shared/call-result.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import { pause } from '../../aws/concurrency.ts';
 import type { Session } from '../../aws/session.ts';
 import { explainFailure, isCredentialFailure } from '../../output/failure.ts';

@@ -8,8 +8,9 @@ import {
 } from '@aws-sdk/client-ecs';
 import { readAllPages } from '../../../functions/aws/paginate.ts';
 import type { EcsService } from '../../../functions/contract/ecs-services.ts';
-import type { CallResult, Clock } from '../../../functions/ports.ts';
+import type { Clock } from '../../../functions/ports.ts';
 import { attempt, isDenial } from '../../../functions/shared/call-result.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import { createRateLimiter, mapWithConcurrency } from '../../aws/concurrency.ts';
 import type { Aws } from '../../aws/connect-to-aws.ts';
 import { retryIfThrottled } from '../../aws/retry-throttled.ts';

@@ -15,7 +15,7 @@ import {
 import type { ClusterView } from '../../backup-ports.ts';
 import type { ClusterSettings, Engine, LogDelivery } from '../../contract/manifest.ts';
 import type { CreateClusterRequest } from '../../contract/restore.ts';
-import type { MemberView } from '../../ports.ts';
+import type { MemberView } from '../../views.ts';
 import { readAllItems } from '../paginate.ts';
 import { requireField } from '../responses.ts';
 import { buildClusterDescription, parseClusterDescription } from './description.ts';

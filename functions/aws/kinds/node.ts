@@ -2,7 +2,7 @@ import { type CacheCluster, DescribeCacheClustersCommand, type ElastiCacheClient
 import type { ClusterView } from '../../backup-ports.ts';
 import { maxIdLength } from '../../contract/kinds.ts';
 import type { Engine } from '../../contract/manifest.ts';
-import type { MemberView } from '../../ports.ts';
+import type { MemberView } from '../../views.ts';
 import { ignoreError, requireField } from '../responses.ts';
 import { readGroup, readGroupEngine, readGroupMember, toEngine, toLogSettings } from './group.ts';
 

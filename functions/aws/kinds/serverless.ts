@@ -9,7 +9,7 @@ import {
 import type { ClusterView } from '../../backup-ports.ts';
 import type { Engine, Limits } from '../../contract/manifest.ts';
 import type { CreateClusterRequest } from '../../contract/restore.ts';
-import type { MemberView } from '../../ports.ts';
+import type { MemberView } from '../../views.ts';
 import { requireField } from '../responses.ts';
 import { buildClusterDescription, parseClusterDescription } from './description.ts';
 import { toEngine, toRequestTags, toSnapshotArns } from './group.ts';

@@ -1,10 +1,10 @@
 import type { RestoreExecution } from '../../backup-ports.ts';
 import { type Advice, type AwsCommand, advice, aws } from '../../contract/advice.ts';
+import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import type { Region } from '../../contract/region.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import { minuteMs } from '../../shared/time.ts';
-import type { LocalCache } from '../catalog.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import type { LocalCache } from '../cache-entry.ts';
 
 /** A Region can respond to every call and still launch no nodes for hours. ElastiCache then only reports `creating`. */
 export const lateRestoreMs = 30 * minuteMs;

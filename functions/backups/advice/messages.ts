@@ -7,7 +7,7 @@ import { getKindTraits } from '../../contract/kinds.ts';
 import type { Region } from '../../contract/region.ts';
 import { withoutRegion } from '../../problems/problem.ts';
 import { formatTime } from '../../shared/time.ts';
-import type { LocalCache } from '../catalog.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import type { CacheStep } from './next-step.ts';
 
 /** Messages that pages, runs and gdf share. */

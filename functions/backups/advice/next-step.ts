@@ -1,7 +1,7 @@
 import type { ClusterView, RestoreExecution } from '../../backup-ports.ts';
-import type { CallResult } from '../../ports.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
-import { isUsableStatus } from '../catalog.ts';
+import type { CallResult } from '../../views.ts';
+import { isUsableStatus } from '../clusters.ts';
 import type { Condition } from './condition.ts';
 
 /**

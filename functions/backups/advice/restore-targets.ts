@@ -1,13 +1,11 @@
 import type { ClusterView } from '../../backup-ports.ts';
-import { type Cluster, listClusterIdsInRegion } from '../../contract/backup-clusters.ts';
+import { type Cluster, getRecoveryRegion, listClusterIdsInRegion } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
-import type { CallResult } from '../../ports.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
-import { isUsableStatus } from '../catalog.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
-import { getSiblingCluster } from '../clusters.ts';
+import type { CallResult } from '../../views.ts';
+import { getSiblingCluster, isUsableStatus } from '../clusters.ts';
 import type { Condition } from './condition.ts';
 
 /**

@@ -1,5 +1,6 @@
 import type { RestoreExecution } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
+import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import { mayHaveFixedHost } from '../../contract/fixed-host.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { PageRequest } from '../../contract/message.ts';
@@ -7,8 +8,7 @@ import { names } from '../../contract/names.ts';
 import { formatLoadOffer, loadCaveats } from '../../paging/pages/lines.ts';
 import type { Rollback } from '../../paging/pages/outage.ts';
 import { formatDuration } from '../../shared/time.ts';
-import type { LocalCache } from '../catalog.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import { getSiblingCluster, isSameCluster } from '../clusters.ts';
 import { getRemainingKeysBound } from '../contents.ts';
 import { formatKeyBound } from './expiry.ts';

@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../backup-ports.ts';
 import { advice, joinAdvice, print } from '../../contract/advice.ts';
-import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
+import { type Cluster, getRecoveryRegion, getSpareId } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Config } from '../../contract/config.ts';
 import type { Deployment } from '../../contract/deployment.ts';
@@ -15,12 +15,6 @@ import { formatLastKeyCount } from '../restore/compare-clusters.ts';
 import type { Finding } from './findings.ts';
 import { formatRestoreTestAdvice, formatUntestedWarning } from './restore-test-status.ts';
 import { upgradeSubject } from './upgrade.ts';
-
-/** A cache's recovery Region is the Region that its clients do not use, so it changes with every cutover. */
-
-/** Returns whichever of the cache's two Regions is not `inUse`. */
-export const getRecoveryRegion = ({ home, replicationGroups }: BackedUpCache, inUse: Region = home): Region =>
-  Object.keys(replicationGroups).find((region) => region !== inUse) ?? home;
 
 interface ClusterSlot {
   readonly id: string;

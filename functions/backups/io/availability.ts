@@ -11,7 +11,7 @@ import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
 import { buildPublishedTarget, type CheckedParameter } from '../../state/targets.ts';
 import { mayHaveLostShard } from '../advice/condition.ts';
-import type { LocalCache } from '../catalog.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import { isClusterAbsent } from '../parameter/trust.ts';
 import type { CacheAvailability } from '../watch/observation.ts';
 import { classifyReads, getCacheSignals } from '../watch/signals.ts';

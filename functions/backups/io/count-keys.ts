@@ -3,7 +3,7 @@ import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
 import { describeCommandFailure } from '../../shared/redis-errors.ts';
 import { buildLocalTarget } from '../../state/targets.ts';
-import type { LocalCache } from '../catalog.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import { hasOnlyInternalKeys } from '../contents.ts';
 import { isClusterAbsent } from '../parameter/trust.ts';
 import type { CountedCluster, CutoverComparison } from '../restore/compare-clusters.ts';

@@ -3,7 +3,7 @@ import { listClusterIdsInRegion } from '../../contract/backup-clusters.ts';
 import type { Outage } from '../../contract/journal.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { readClusterRecord } from '../../state/io/cluster-record.ts';
-import type { LocalCache } from '../catalog.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import { hasRestoreFinished } from '../watch/finished-restore.ts';
 import { readParameters } from './publish.ts';
 import { toClusterRecordKey } from './records.ts';

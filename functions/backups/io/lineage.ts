@@ -12,9 +12,9 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { RestoreState, StartedRestore } from '../../contract/restore.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { updateClusterRecord } from '../../state/io/cluster-record.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import { getBackedUpEntry } from '../cache-entry.ts';
-import { getRunClusterId, type LocalCache } from '../catalog.ts';
-import { isSameCluster, toCluster } from '../clusters.ts';
+import { getRunClusterId, isSameCluster, toCluster } from '../clusters.ts';
 import { applyCutover, applyReplacement, toRestoredRecord } from '../watch/cluster-record.ts';
 import { toClusterRecordKey } from './records.ts';
 

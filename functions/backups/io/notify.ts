@@ -1,5 +1,5 @@
 import type { WatchPorts } from '../../backup-ports.ts';
-import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
+import { type Cluster, getRecoveryRegion, getSpareId } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Outage } from '../../contract/journal.ts';
@@ -12,7 +12,7 @@ import { listOpenIncidents } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { recordOutagePage } from '../../paging/outage-log.ts';
 import type { SharedIncidents } from '../../paging/shared-incidents.ts';
-import type { CacheCheck, CallResult } from '../../ports.ts';
+import type { CacheCheck } from '../../ports.ts';
 import type { RecoveryCheck } from '../../recovery/plan-pages.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { minuteMs } from '../../shared/time.ts';
@@ -20,6 +20,7 @@ import { updateClusterRecord } from '../../state/io/cluster-record.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import { getFirstCluster } from '../../state/published-cluster.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
+import type { CallResult } from '../../views.ts';
 import { getClusterCondition } from '../advice/condition.ts';
 import { discardIfSuperseded } from '../advice/next-step.ts';
 import {
@@ -29,10 +30,10 @@ import {
   listRecoveryClusters,
   listRestoreTargets,
 } from '../advice/restore-targets.ts';
-import { isUsableStatus, type LocalCache } from '../catalog.ts';
-import { getRecoveryRegion, listPersistentBlockers } from '../checks/recovery-region.ts';
+import type { LocalCache } from '../cache-entry.ts';
+import { listPersistentBlockers } from '../checks/recovery-region.ts';
 import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
-import { isSameCluster } from '../clusters.ts';
+import { isSameCluster, isUsableStatus } from '../clusters.ts';
 import type { PageBatch, SendPage } from '../grouping/batch.ts';
 import { buildCacheMovedPage, type CompletedCacheMove, withJournalFailure } from '../watch/cache-pages.ts';
 import { withPendingCount } from '../watch/cluster-record.ts';

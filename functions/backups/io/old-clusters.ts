@@ -8,7 +8,7 @@ import type { RegionServices } from '../../restart/service-state.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { readClusterRecord } from '../../state/io/cluster-record.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
-import type { LocalCache } from '../catalog.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import { isSameCluster } from '../clusters.ts';
 import { findOldClusterProblem, keepOldClusterProblem, type OldCluster } from '../old-clusters/advice.ts';
 import { evaluateOldCluster, getDeadlines, historyMs, isOldCluster } from '../old-clusters/writes.ts';

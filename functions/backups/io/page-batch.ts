@@ -1,9 +1,9 @@
 import type { BackupPorts } from '../../backup-ports.ts';
+import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import type { GroupedIncident } from '../../contract/grouped-incidents.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { settleAll } from '../../state/io/settle-all.ts';
-import { listRegionCaches } from '../catalog.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import { listRegionCaches } from '../cache-entry.ts';
 import type { DeferredMove, DeferredOutage, PageBatch, SendPage } from '../grouping/batch.ts';
 import { findGroupedIncident, isIncidentResolved } from '../grouping/incidents.ts';
 import {

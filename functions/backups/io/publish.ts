@@ -1,11 +1,16 @@
-import { type Cluster, listClusterIdsInRegion, type WithClusters } from '../../contract/backup-clusters.ts';
+import {
+  type Cluster,
+  getRecoveryRegion,
+  listClusterIdsInRegion,
+  type WithClusters,
+} from '../../contract/backup-clusters.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { PublicationFailed, RecordConflict } from '../../contract/errors.ts';
 import type { DnsUpdated } from '../../contract/execution.ts';
 import { names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
-import type { MemberView, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import { changeDnsRecord } from '../../publication/io/dns-record.ts';
 import { publishParameter } from '../../publication/io/parameter.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
@@ -17,9 +22,9 @@ import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import { getFirstCluster, getPublishedCluster } from '../../state/published-cluster.ts';
 import { isInvalidParameter, isSamePublishedValue, listEndpointHosts } from '../../state/published-parameter.ts';
-import { isCacheHost, type LocalCache } from '../catalog.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
-import { isSameCluster } from '../clusters.ts';
+import type { MemberView } from '../../views.ts';
+import type { LocalCache } from '../cache-entry.ts';
+import { isCacheHost, isSameCluster } from '../clusters.ts';
 import type { LocalClusters } from '../parameter/local-cluster.ts';
 import { type EvaluatedParameter, evaluateCacheParameter, isForeignEndpoint } from '../parameter/trust.ts';
 import type { CachedParameters, ClusterReading } from '../watch/observation.ts';

@@ -9,7 +9,8 @@ import { parseJson } from '../../contract/parse-json.ts';
 import type { Settings } from '../../contract/settings.ts';
 import type { Clock } from '../../ports.ts';
 import { hourMs } from '../../shared/time.ts';
-import { getBackedUpCache, getManifestKey, parseBackupName } from '../catalog.ts';
+import { getManifestKey, parseBackupName } from '../backup-names.ts';
+import { getBackedUpCache } from '../cache-entry.ts';
 import { markSkippedBackups, type StoredBackup } from '../choose-backup.ts';
 import { readCompletedCutovers } from './lineage.ts';
 

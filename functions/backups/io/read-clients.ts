@@ -1,9 +1,9 @@
+import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { ClusterInUse } from '../../contract/restore.ts';
 import type { Ports } from '../../ports.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { toClusterInUse } from '../advice/condition.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { getIdIfAmbiguous } from '../clusters.ts';
 import type { SuspectParameter } from '../parameter/trust.ts';
 import { findStaleParameter, findTrustedParameter } from '../parameter/trust.ts';

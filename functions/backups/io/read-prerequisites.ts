@@ -4,7 +4,7 @@ import type { BackedUpCache } from '../../contract/backups.ts';
 import { isPasswordTested } from '../../contract/kinds.ts';
 import type { Engine } from '../../contract/manifest.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
-import type { LocalCache } from '../catalog.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import type { PrerequisiteContext, PrerequisiteReadings } from '../checks/check-prerequisites.ts';
 import { checkPrerequisites, checkStalePassword } from '../checks/check-prerequisites.ts';
 import type { Finding } from '../checks/findings.ts';

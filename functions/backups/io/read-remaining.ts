@@ -1,5 +1,5 @@
 import type { BackupPorts } from '../../backup-ports.ts';
-import { listCacheClusters } from '../../contract/backup-clusters.ts';
+import { getRecoveryRegion, listCacheClusters } from '../../contract/backup-clusters.ts';
 import type { RemainingTasks } from '../../contract/recovery.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { isOngoing } from '../../paging/outage-log.ts';
@@ -8,9 +8,7 @@ import { listFailoverBlockers } from '../../problems/active-alerts.ts';
 import { trackRecoveries } from '../../recovery/io/track.ts';
 import { listRemaining } from '../../recovery/remaining.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
-import { getBackedUpEntry } from '../cache-entry.ts';
-import { getBackedUpCache, listRegionCaches } from '../catalog.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import { getBackedUpCache, getBackedUpEntry, listRegionCaches } from '../cache-entry.ts';
 import { findLatestGoodBackup, findSuspectReason, markAbandonedClusterBackups } from '../choose-backup.ts';
 import { readBackups } from './read-backups.ts';
 import { readLastPublished } from './records.ts';

@@ -1,5 +1,6 @@
 import type { BackupPorts } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
+import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { CurrentCluster } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
@@ -7,10 +8,10 @@ import { findRecordChangeBlocker, readDnsRecord } from '../../publication/io/dns
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { readParameterHistory } from '../../state/io/parameter-history.ts';
 import { listEndpointHosts } from '../../state/published-parameter.ts';
-import { isCacheHost, type LocalCache } from '../catalog.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import type { Finding } from '../checks/findings.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
+import { isCacheHost } from '../clusters.ts';
 import type { RestoreContext } from '../restore/restore-context.ts';
 import { listDnsWarnings, listNewerBackupWarnings } from '../restore/warnings.ts';
 import { readBackups } from './read-backups.ts';

@@ -1,13 +1,13 @@
-import { type Cluster, listClusterIdsInRegion } from '../../contract/backup-clusters.ts';
+import { type Cluster, getRecoveryRegion, listClusterIdsInRegion } from '../../contract/backup-clusters.ts';
 import type { Region } from '../../contract/region.ts';
-import type { CallResult, MemberView, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import { findHighestEpoch } from '../../shared/epoch.ts';
 import { readParameterHistory } from '../../state/io/parameter-history.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { getHighestEpochParameter } from '../../state/published-parameter.ts';
-import type { LocalCache } from '../catalog.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import type { CallResult, MemberView } from '../../views.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import type { LocalClusters } from '../parameter/local-cluster.ts';
 import { findCutoverEvidence, findValueBeforeEdit, isObsolete, isParameterLost } from '../parameter/lost-parameter.ts';
 import { type EvaluatedParameter, isClusterAbsent } from '../parameter/trust.ts';

@@ -3,7 +3,7 @@ import { listClusterIdsInRegion } from '../../contract/backup-clusters.ts';
 import type { Settings } from '../../contract/settings.ts';
 import type { Recoveries } from '../../contract/tracked-incidents.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
-import { getBackedUpCache } from '../catalog.ts';
+import { getBackedUpCache } from '../cache-entry.ts';
 import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
 import { getCutoverRecoveries } from '../recoveries.ts';
 import { readBackups } from './read-backups.ts';

@@ -4,7 +4,7 @@ import { deploymentNames } from '../../contract/deployment.ts';
 import { getKindTraits, getRestoreTestKey } from '../../contract/kinds.ts';
 import type { RestoreReport } from '../../contract/restore.ts';
 import type { Settings } from '../../contract/settings.ts';
-import { getBackedUpCache } from '../catalog.ts';
+import { getBackedUpCache } from '../cache-entry.ts';
 
 type ProofPorts = Pick<BackupPorts, 'objects'>;
 type RegionSettings = Pick<Settings, 'config' | 'region'>;

@@ -1,7 +1,7 @@
 import type { RestoreExecution, Restores } from '../../backup-ports.ts';
 import type { Region } from '../../contract/region.ts';
-import type { CallResult } from '../../ports.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
+import type { CallResult } from '../../views.ts';
 
 interface RunQuery {
   readonly name: string;

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { Cluster, listSpareClusters } from '../../contract/backup-clusters.ts';
+import { Cluster, getRecoveryRegion, listSpareClusters } from '../../contract/backup-clusters.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { buildSparesRequest } from '../../contract/touch.ts';
@@ -9,8 +9,7 @@ import { parseClusterIdFromHost } from '../../shared/host.ts';
 import { hasClusterRecord } from '../../state/io/cluster-record.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { canonicalJson, getTargetHost } from '../../state/published-parameter.ts';
-import type { LocalCache } from '../catalog.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import type { CachedParameters } from '../watch/observation.ts';
 
 /**

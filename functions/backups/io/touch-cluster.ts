@@ -1,9 +1,10 @@
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { ShardReading } from '../../contract/touch.ts';
-import type { CallResult, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import { describeCommandFailure } from '../../shared/redis-errors.ts';
 import type { TouchOptions } from '../../state/io/touch-caches.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
+import type { CallResult } from '../../views.ts';
 
 /**
  * Returns the ports for checking a specific cluster. An IAM token is valid for only one cluster, and by default it is

@@ -9,7 +9,7 @@ import { openClusterRecord, readClusterRecord, updateClusterRecord } from '../..
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import { getClusterCondition } from '../advice/condition.ts';
 import { adviseRollback } from '../advice/rollback.ts';
-import type { LocalCache } from '../catalog.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import { isSameCluster } from '../clusters.ts';
 import { isClusterAbsent } from '../parameter/trust.ts';
 import { isEmpty } from '../restore/compare-clusters.ts';

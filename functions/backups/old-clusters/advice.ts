@@ -9,7 +9,7 @@ import type { Problem } from '../../problems/problem.ts';
 import { formatTime } from '../../shared/time.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
-import type { LocalCache } from '../catalog.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import { getIdIfAmbiguous } from '../clusters.ts';
 import type { ClientWrites, OldClusterUsage } from './writes.ts';
 

@@ -1,14 +1,14 @@
 import type { Epoch } from '../../contract/epoch.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
-import type { CallResult, MemberView } from '../../ports.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { compareEpochs } from '../../shared/epoch.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { findHighestEpochValue, isInvalidParameter, matchesEndpoints } from '../../state/published-parameter.ts';
-import { isUsableStatus, type LocalCache } from '../catalog.ts';
-import { isSameCluster } from '../clusters.ts';
+import type { CallResult, MemberView } from '../../views.ts';
+import type { LocalCache } from '../cache-entry.ts';
+import { isSameCluster, isUsableStatus } from '../clusters.ts';
 import type { LocalClusters } from './local-cluster.ts';
 import { type EvaluatedParameter, isClusterAbsent } from './trust.ts';
 

@@ -2,7 +2,6 @@ import type { WithClusters } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
-import type { CallResult, MemberView } from '../../ports.ts';
 import { hasForeignHost } from '../../publication/edits.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../../shared/epoch.ts';
@@ -17,6 +16,7 @@ import {
   lacksRequiredTls,
   matchesEndpoints,
 } from '../../state/published-parameter.ts';
+import type { CallResult, MemberView } from '../../views.ts';
 import { isSameCluster } from '../clusters.ts';
 
 /** One Region's parameter value. Users can write to it, so it is trusted only as far as other sources confirm it. */

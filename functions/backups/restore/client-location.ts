@@ -1,9 +1,9 @@
 import { describeIsolation } from '../../contract/isolation.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CachePublishResult, ClusterInUse, StartedRestore } from '../../contract/restore.ts';
-import type { CallResult, MemberView } from '../../ports.ts';
 import { isEndpointOf } from '../../shared/host.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
+import type { CallResult, MemberView } from '../../views.ts';
 import { isClusterDown, stillHasData } from '../advice/condition.ts';
 import { formatClusterLocation, isSiblingInUse } from '../clusters.ts';
 import type { SuspectParameter } from '../parameter/trust.ts';

@@ -2,12 +2,12 @@ import type { Cluster, WithClusters } from '../../contract/backup-clusters.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import type { CallResult } from '../../ports.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { compareEpochs } from '../../shared/epoch.ts';
 import { describeWriteRejection } from '../../shared/redis-errors.ts';
 import { formatDateTime, hourMs, minuteMs } from '../../shared/time.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
+import type { CallResult } from '../../views.ts';
 import type { StoredBackup } from '../choose-backup.ts';
 import { isSameCluster } from '../clusters.ts';
 

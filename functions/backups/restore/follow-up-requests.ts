@@ -1,4 +1,5 @@
 import { advice, machineName } from '../../contract/advice.ts';
+import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Config } from '../../contract/config.ts';
 import { entersIsolatedNetwork } from '../../contract/isolation.ts';
@@ -17,7 +18,6 @@ import {
   listIsolatedCutoverRequests,
 } from '../advice/requests.ts';
 import { findDatastoreByCluster } from '../cache-entry.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { isSameCluster, isSiblingInUse, toCluster } from '../clusters.ts';
 import { buildDeleteCommand } from '../deletion.ts';
 import { findReasonToSkipCutover } from './client-location.ts';

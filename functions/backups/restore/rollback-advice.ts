@@ -1,4 +1,5 @@
 import { advice, machineName } from '../../contract/advice.ts';
+import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import type { PageCommand, PageRequest } from '../../contract/message.ts';
@@ -7,7 +8,6 @@ import type { RestoreReport } from '../../contract/restore.ts';
 import { gdfCommand, toGdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { getDnsAction } from '../../publication/dns-advice.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { buildDeletionWaitStep, introduceDeletion, listDeletionSteps } from '../deletion.ts';
 import { findSnapshotNode } from './notes.ts';
 

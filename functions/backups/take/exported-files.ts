@@ -2,7 +2,7 @@ import type { ObjectView, SnapshotView } from '../../backup-ports.ts';
 import type { Progress } from '../../contract/backup-run.ts';
 import { BackupFailed } from '../../contract/errors.ts';
 import { minuteMs } from '../../shared/time.ts';
-import { getManifestKey, listBackupFiles } from '../catalog.ts';
+import { getManifestKey, listBackupFiles } from '../backup-names.ts';
 
 interface Export {
   readonly backup: string;

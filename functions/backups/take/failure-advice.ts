@@ -5,7 +5,7 @@ import { getBackupKind, getKindTraits } from '../../contract/kinds.ts';
 import type { Page } from '../../contract/page.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import { formatReplacedClusterHint } from '../advice/messages.ts';
-import { getBackedUpCache } from '../catalog.ts';
+import { getBackedUpCache } from '../cache-entry.ts';
 
 /**
  * Adds a way to find the cause of a snapshot or export that failed or never finished. ElastiCache reports only a status

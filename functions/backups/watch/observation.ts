@@ -4,10 +4,10 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { DnsLookup } from '../../contract/touch.ts';
 import type { Availability } from '../../health/availability.ts';
-import type { CallResult, MemberView } from '../../ports.ts';
 import type { PlainParameterComparison } from '../../publication/plain-copies.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import type { LocalCache } from '../catalog.ts';
+import type { CallResult, MemberView } from '../../views.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import type { EvaluatedParameter } from '../parameter/trust.ts';
 
 type ParametersByRegion = ReadonlyMap<Region, PublishedResult>;

@@ -3,9 +3,9 @@ import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { AlertKey } from '../../contract/page.ts';
 import type { RestoreFinding } from '../../contract/restore-checks.ts';
-import type { CallResult } from '../../ports.ts';
+import type { CallResult } from '../../views.ts';
 import type { CacheOutage } from '../advice/next-step.ts';
-import type { LocalCache } from '../catalog.ts';
+import type { LocalCache } from '../cache-entry.ts';
 import type { CountedCluster } from '../restore/compare-clusters.ts';
 import type { CacheAvailability } from './observation.ts';
 

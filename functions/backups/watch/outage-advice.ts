@@ -1,5 +1,5 @@
 import { type Advice, advice } from '../../contract/advice.ts';
-import { getSpareId } from '../../contract/backup-clusters.ts';
+import { getRecoveryRegion, getSpareId } from '../../contract/backup-clusters.ts';
 import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
 import type { PageCommand, PageRequest } from '../../contract/message.ts';
@@ -32,7 +32,7 @@ import {
 } from '../advice/requests.ts';
 import { isLatestRestore } from '../advice/restore-targets.ts';
 import { formatRestoreFinding } from '../checks/findings.ts';
-import { describeSettingsToAdd, getRecoveryRegion } from '../checks/recovery-region.ts';
+import { describeSettingsToAdd } from '../checks/recovery-region.ts';
 import { getIdIfAmbiguous } from '../clusters.ts';
 import { buildDeleteCommand, introduceDeletion, listDeletionSteps } from '../deletion.ts';
 import { type CountedCluster, formatKeyCount, isEmpty } from '../restore/compare-clusters.ts';

@@ -1,5 +1,6 @@
 import { type Advice, advice, withStatement } from '../../contract/advice.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
+import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
@@ -18,9 +19,7 @@ import {
 } from '../advice/messages.ts';
 import type { CacheStep } from '../advice/next-step.ts';
 import { getNextCacheStep, isDeleted, shouldResumeRestore } from '../advice/next-step.ts';
-import { isUsableStatus } from '../catalog.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
-import { formatClusterLocation, getIdIfAmbiguous } from '../clusters.ts';
+import { formatClusterLocation, getIdIfAmbiguous, isUsableStatus } from '../clusters.ts';
 import { getRemainingKeysBound } from '../contents.ts';
 import { continuationNotice, describeExpectedLoss } from './expected-loss.ts';
 import type { CacheAvailability } from './observation.ts';

@@ -1,3 +1,4 @@
+import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import type { ReconcileMemory } from '../../contract/journal.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Availability } from '../../health/availability.ts';
@@ -17,7 +18,6 @@ import { describeError } from '../../shared/errors.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { getTargetHost, lacksRequiredTls } from '../../state/published-parameter.ts';
 import { isReported } from '../../state/reported-endpoints.ts';
-import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { describeSuspectParameter } from '../parameter/trust.ts';
 import type { CachePass, DnsSyncResult, PassPlan } from './plan-pass.ts';
 

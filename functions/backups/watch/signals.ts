@@ -2,9 +2,9 @@ import type { Region } from '../../contract/region.ts';
 import type { TestWrite, TouchResponse } from '../../contract/touch.ts';
 import type { AvailabilitySignals, TestWriteSignal } from '../../health/availability.ts';
 import { classifyTestWrite, isPrimaryUnreachableFromHere } from '../../health/signals.ts';
-import type { CallResult, MemberView } from '../../ports.ts';
 import { findTimeout } from '../../shared/cache-timeout.ts';
 import { describeCommandFailure, isAuthError } from '../../shared/redis-errors.ts';
+import type { CallResult, MemberView } from '../../views.ts';
 import { isClusterAbsent } from '../parameter/trust.ts';
 import type { CacheAvailability } from './observation.ts';
 

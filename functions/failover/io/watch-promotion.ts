@@ -1,10 +1,11 @@
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Intent } from '../../contract/journal.ts';
-import type { CallResult, MemberView, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import { acceptsWrites } from '../../state/local-region.ts';
 import type { DatastoreContext } from '../../state/observation.ts';
+import type { CallResult, MemberView } from '../../views.ts';
 import type { PromotionObservation } from '../promotion-status.ts';
 
 type WatchPromotionPorts = Pick<Ports, 'clock' | 'functions' | 'secrets' | 'topology'>;

@@ -9,7 +9,7 @@ import type { TouchResponse } from '../../contract/touch.ts';
 import { computeBadSince } from '../../decision/probe-history.ts';
 import { getLatestIntent, isAheadOfApi, mayViewBeLagging, withActualRoles } from '../../decision/promoted.ts';
 import { assessReplication, isOffsetKnown } from '../../decision/replication.ts';
-import type { CallResult, GroupView, MemberView, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import { listNamesToResolve } from '../../publication/dns-clients.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import { parseEpoch } from '../../shared/epoch.ts';
@@ -25,6 +25,7 @@ import { acceptsWrites } from '../../state/local-region.ts';
 import { type ClientAlarm, type DatastoreContext, getDatastore, type Observation } from '../../state/observation.ts';
 import { findLocalMember, getSinglePrimary, isStandalone } from '../../state/roles.ts';
 import type { CheckedParameter } from '../../state/targets.ts';
+import type { CallResult, GroupView, MemberView } from '../../views.ts';
 import { withDemotions } from './read-demotions.ts';
 
 /** The ports that are used to read evidence. Reading changes nothing, except for an expiring canary key. */

@@ -2,7 +2,7 @@ import type { Epoch } from '../../contract/epoch.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Announcement } from '../../contract/touch.ts';
-import type { MemberView, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
 import { readRegionParameter } from '../../state/io/read-published.ts';
@@ -11,6 +11,7 @@ import { getAnnouncement, listLocalShards } from '../../state/local-region.ts';
 import type { DatastoreContext, Observation } from '../../state/observation.ts';
 import { matchesEndpoints } from '../../state/published-parameter.ts';
 import { markVerified } from '../../state/targets.ts';
+import type { MemberView } from '../../views.ts';
 import { getNextAnnouncement } from '../announcement.ts';
 
 type AnnouncePorts = Pick<Ports, 'functions' | 'log' | 'secrets'>;

@@ -4,10 +4,11 @@ import type { Intent } from '../../contract/journal.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import { withActualRoles } from '../../decision/promoted.ts';
-import type { CallResult, GroupView, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import type { DatastoreContext } from '../../state/observation.ts';
 import { buildPublishedEndpoint, getPromotionTime, type PreviousPublication } from '../../state/published-parameter.ts';
 import { getSinglePrimary, isStandalone } from '../../state/roles.ts';
+import type { CallResult, GroupView } from '../../views.ts';
 
 interface Publication extends DatastoreContext {
   readonly intent: Intent;

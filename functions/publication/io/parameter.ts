@@ -3,7 +3,7 @@ import { ParameterEncrypted, PublicationFailed, Superseded } from '../../contrac
 import { names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
-import type { CallResult, Parameter, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import { attemptOrUnknown, isThrottled, valueOrUndefined } from '../../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../../shared/epoch.ts';
 import { describeError } from '../../shared/errors.ts';
@@ -18,6 +18,7 @@ import {
   parsePublished,
 } from '../../state/published-parameter.ts';
 import { isReported } from '../../state/reported-endpoints.ts';
+import type { CallResult, Parameter } from '../../views.ts';
 import {
   type DifferingCopy,
   listAddressParameters,

@@ -1,8 +1,8 @@
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Region } from '../../contract/region.ts';
-import type { MemberView } from '../../ports.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { getReportedPrimary } from '../../state/roles.ts';
+import type { MemberView } from '../../views.ts';
 import { describeReplicaShortage, listMemberDifferences, type Member } from '../members.ts';
 import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts';
 import { isStandby, toFindings } from './check.ts';

@@ -2,7 +2,6 @@ import { addressMembers, hostMembers, names } from '../../contract/names.ts';
 import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { PublishedHost, RestartRecord } from '../../contract/restarts.ts';
-import type { CallResult, MemberView, Parameter } from '../../ports.ts';
 import { hasForeignHost } from '../../publication/edits.ts';
 import {
   listAddressParameters,
@@ -14,6 +13,7 @@ import { valueOrUndefined } from '../../shared/call-result.ts';
 import { getErrorMessage } from '../../shared/errors.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { getTargetHost, parsePublished } from '../../state/published-parameter.ts';
+import type { CallResult, MemberView, Parameter } from '../../views.ts';
 import { getRecordedHost, getTaskAddress, isRecordedHost, type ObservedHost } from '../changes.ts';
 import { isAddressEdited, isRefuted } from '../trust.ts';
 import type { RestartPass, RestartPorts } from './pass.ts';

@@ -1,8 +1,9 @@
 import type { Datastore } from '../../contract/config.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
-import type { CallResult, MemberView, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
+import type { CallResult, MemberView } from '../../views.ts';
 import { selectEndpoints } from '../compatible-mode.ts';
 import type { CheckedParameter } from '../targets.ts';
 import { getWriteAddress, hasWriteAddress, verifyParameter } from '../targets.ts';

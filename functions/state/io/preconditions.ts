@@ -3,7 +3,8 @@ import { ClaimLost, PublicationFailed, SwitchedOff } from '../../contract/errors
 import type { Run } from '../../contract/execution.ts';
 import type { Incident, Intent } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
-import type { CallResult, Parameter, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
+import type { CallResult, Parameter } from '../../views.ts';
 import { describeSwitch, getEffectiveAutomation, mayAct } from '../automation-switch.ts';
 import type { DatastoreContext } from '../observation.ts';
 

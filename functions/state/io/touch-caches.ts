@@ -3,8 +3,9 @@ import type { Datastore } from '../../contract/config.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Credentials, Target, TestWrite, TouchResponse } from '../../contract/touch.ts';
-import type { CallResult, MemberView, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import { attempt, attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
+import type { CallResult, MemberView } from '../../views.ts';
 import type { CheckedParameter } from '../targets.ts';
 import { buildLocalTarget, buildPublishedTarget } from '../targets.ts';
 

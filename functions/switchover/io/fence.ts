@@ -6,10 +6,11 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Target } from '../../contract/touch.ts';
 import { maxLagMs } from '../../decision/guards.ts';
-import type { CallResult, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import type { DatastoreContext, Observation } from '../../state/observation.ts';
 import { buildLocalTarget, buildPublishedTarget, markVerified } from '../../state/targets.ts';
+import type { CallResult } from '../../views.ts';
 import { applyRenewal, findFenceBlocker } from '../fence.ts';
 
 export type FencePorts = Pick<Ports, 'clock' | 'functions' | 'secrets'>;

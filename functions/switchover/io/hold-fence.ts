@@ -3,10 +3,11 @@ import { fromStoredFence, type Intent } from '../../contract/journal.ts';
 import type { RunState } from '../../contract/run-state.ts';
 import type { TouchResponse } from '../../contract/touch.ts';
 import type { PromotionObservation } from '../../failover/promotion-status.ts';
-import type { CallResult, Ports } from '../../ports.ts';
+import type { Ports } from '../../ports.ts';
 import { callHadNoEffect } from '../../shared/errors.ts';
 import { listLocalShards } from '../../state/local-region.ts';
 import type { DatastoreContext } from '../../state/observation.ts';
+import type { CallResult } from '../../views.ts';
 import type { FencePorts } from './fence.ts';
 import { lowerFence, renewFence } from './fence.ts';
 

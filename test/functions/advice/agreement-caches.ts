@@ -3,7 +3,7 @@ import type { CacheRegion, CacheState } from '../../../cli/inspect/cache/read-ca
 import type { ClusterView, Restores, WatchPorts } from '../../../functions/backup-ports.ts';
 import { getClusterCondition } from '../../../functions/backups/advice/condition.ts';
 import { chooseRestoreTarget, listRestoreTargets } from '../../../functions/backups/advice/restore-targets.ts';
-import { getRecoveryRegion, listPersistentBlockers } from '../../../functions/backups/checks/recovery-region.ts';
+import { listPersistentBlockers } from '../../../functions/backups/checks/recovery-region.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { checkCacheAvailability } from '../../../functions/backups/io/availability.ts';
 import { countKeys } from '../../../functions/backups/io/count-keys.ts';
@@ -19,6 +19,7 @@ import {
 } from '../../../functions/backups/watch/observed-outage.ts';
 import {
   type Cluster,
+  getRecoveryRegion,
   listClusterIdsInRegion,
   listSpareClusters,
 } from '../../../functions/contract/backup-clusters.ts';
@@ -27,13 +28,13 @@ import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { listRegionsWithServices } from '../../../functions/contract/ecs-services.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { type ComposedPage, composePage } from '../../../functions/paging/pages/compose.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { getTaskAddress } from '../../../functions/restart/changes.ts';
 import { listServiceStates } from '../../../functions/restart/service-state.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { readRegionParameter } from '../../../functions/state/io/read-published.ts';
 import { canonicalJson } from '../../../functions/state/published-parameter.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import { Hooks } from '../../support/ports/hooks.ts';
 import { journalTwin } from '../../support/ports/journal.ts';
 import { parametersTwin } from '../../support/ports/published.ts';

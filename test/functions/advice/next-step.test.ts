@@ -18,7 +18,7 @@ import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
 import { buildRunOutcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { buildUnavailablePage } from '../../../functions/paging/pages/unavailable.ts';
-import type { CallResult, GroupView } from '../../../functions/ports.ts';
+import type { CallResult, GroupView } from '../../../functions/views.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { printed } from '../../support/printed.ts';
 import { answered, failed, primaryLost, recordOf } from '../../support/readings.ts';

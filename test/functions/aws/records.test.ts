@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { records } from '../../../functions/aws/records.ts';
-import type { RecordSet } from '../../../functions/ports.ts';
+import type { RecordSet } from '../../../functions/views.ts';
 import { createRoute53 } from '../../../sandbox/aws/services/route53.ts';
 import { realClock } from '../../../sandbox/clock.ts';
 import { History } from '../../../sandbox/history.ts';

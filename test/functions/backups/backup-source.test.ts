@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
-import { isCacheHost } from '../../../functions/backups/catalog.ts';
+import { isCacheHost } from '../../../functions/backups/clusters.ts';
 import { chooseBackupRegion, getClientsRegion, hasCurrentData } from '../../../functions/backups/take/backup-source.ts';
 import { getTestClusterId } from '../../../functions/contract/backup-clusters.ts';
 import type { Page } from '../../../functions/contract/page.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
-import { buildBackupName, listBackupFiles, parseBackupName } from '../../../functions/backups/catalog.ts';
+import { buildBackupName, listBackupFiles, parseBackupName } from '../../../functions/backups/backup-names.ts';
 import type { StoredBackup } from '../../../functions/backups/choose-backup.ts';
 import {
   checkKeyCountDrop,

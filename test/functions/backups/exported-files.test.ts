@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { listBackupFiles, parseBackupName } from '../../../functions/backups/catalog.ts';
+import { listBackupFiles, parseBackupName } from '../../../functions/backups/backup-names.ts';
 import { buildManifest } from '../../../functions/backups/take/build-manifest.ts';
 import { evaluateExport } from '../../../functions/backups/take/exported-files.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';

@@ -9,8 +9,9 @@ import {
   trackFindings,
   withPageTimes,
 } from '../../../functions/backups/checks/findings.ts';
-import { checkRecoveryRegionClusters, getRecoveryRegion } from '../../../functions/backups/checks/recovery-region.ts';
+import { checkRecoveryRegionClusters } from '../../../functions/backups/checks/recovery-region.ts';
 import { hashRestoreSettings } from '../../../functions/backups/io/records.ts';
+import { getRecoveryRegion } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { ActiveAlert } from '../../../functions/contract/journal.ts';

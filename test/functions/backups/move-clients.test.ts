@@ -6,7 +6,7 @@ import { buildRestoreReport } from '../../../functions/backups/restore/restore-r
 import type { Config } from '../../../functions/contract/config.ts';
 import { openBackup } from '../../../functions/handlers/open-backup.ts';
 import { publishLocalCache } from '../../../functions/handlers/publish-cache.ts';
-import type { CallResult, Parameter } from '../../../functions/ports.ts';
+import type { CallResult, Parameter } from '../../../functions/views.ts';
 
 const { catalog } = config.backups ?? {};
 if (!catalog) throw new Error('the demo names its cache catalog');

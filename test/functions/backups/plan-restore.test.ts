@@ -1,12 +1,8 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
-import {
-  getBackedUpCache,
-  getConfiguredClusterId,
-  getRunClusterId,
-  listRegionCaches,
-} from '../../../functions/backups/catalog.ts';
+import { getBackedUpCache, listRegionCaches } from '../../../functions/backups/cache-entry.ts';
 import { markSkippedBackups } from '../../../functions/backups/choose-backup.ts';
+import { getConfiguredClusterId, getRunClusterId } from '../../../functions/backups/clusters.ts';
 import { buildCreateRequest, listMissingSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { formatNote, withNotes } from '../../../functions/backups/restore/notes.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';

@@ -4,8 +4,8 @@ import type { AssessmentContext } from '../../../functions/decision/assess.ts';
 import { assessEvidence, listUnreachableMembers } from '../../../functions/decision/assess.ts';
 import { decide } from '../../../functions/decision/decide.ts';
 import { findGuardViolations } from '../../../functions/decision/guards.ts';
-import type { GroupView } from '../../../functions/ports.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
+import type { GroupView } from '../../../functions/views.ts';
 import {
   answered,
   failed,

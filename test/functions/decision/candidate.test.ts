@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
 import { assessCandidate, detectKeyLoss } from '../../../functions/decision/candidate.ts';
-import type { GroupView, MemberView } from '../../../functions/ports.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
+import type { GroupView, MemberView } from '../../../functions/views.ts';
 import { answered, failed, primaryLost, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
 import { memory } from '../../support/standing.ts';

@@ -3,8 +3,8 @@ import type { Datastore } from '../../../functions/contract/config.ts';
 import type { TouchResponse } from '../../../functions/contract/touch.ts';
 import { assessClientAlarms } from '../../../functions/decision/client-alarms.ts';
 import { assessPrimaryApi, assessTestWrite } from '../../../functions/decision/confirmations.ts';
-import type { AlarmView, CallResult, GroupView } from '../../../functions/ports.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
+import type { AlarmView, CallResult, GroupView } from '../../../functions/views.ts';
 import { answered, failed, primaryLost, probeMemory, touchAnswer, witnessAnswer } from '../../support/readings.ts';
 import { ago, east, groupView, metricAlarm, outside, sessions, west } from '../../support/sessions.ts';
 

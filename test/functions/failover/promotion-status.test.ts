@@ -5,7 +5,7 @@ import {
   findWaitFailure,
   getPromotionProgress,
 } from '../../../functions/failover/promotion-status.ts';
-import type { GroupView } from '../../../functions/ports.ts';
+import type { GroupView } from '../../../functions/views.ts';
 import { answered, failed, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, aloneView, east, groupView, instant, memberView, now, outside, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { findAlarmAfterMove, findLaterPrimary } from '../../../functions/game-day/soak.ts';
-import type { AlarmView } from '../../../functions/ports.ts';
+import type { AlarmView } from '../../../functions/views.ts';
 import { answered, failed } from '../../support/readings.ts';
 import { ago, east, metricAlarm, now, outside, west } from '../../support/sessions.ts';
 

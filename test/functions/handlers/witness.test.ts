@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { witness } from '../../../functions/handlers/witness.ts';
-import type { CallResult, MemberView, Topology } from '../../../functions/ports.ts';
+import type { Topology } from '../../../functions/ports.ts';
+import type { CallResult, MemberView } from '../../../functions/views.ts';
 import { failed } from '../../support/readings.ts';
 import { aWorld } from '../a-world.ts';
 

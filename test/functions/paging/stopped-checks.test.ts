@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { createAlarmForwarder, isForwardingOwnAlarm } from '../../../functions/paging/io/stopped-checks.ts';
-import type { AlarmView } from '../../../functions/ports.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
+import type { AlarmView } from '../../../functions/views.ts';
 import { stage } from '../../support/ports.ts';
 import { config, east, metricAlarm, west } from '../../support/sessions.ts';
 

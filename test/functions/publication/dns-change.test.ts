@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import type { RecordSet } from '../../../functions/ports.ts';
 import type { DnsChange } from '../../../functions/publication/dns-change.ts';
 import { isDnsOutOfSync, planDnsRecordChange } from '../../../functions/publication/dns-change.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
+import type { RecordSet } from '../../../functions/views.ts';
 import { answered, failed, recordOf, touchAnswer } from '../../support/readings.ts';
 import { east, endpointOf, west } from '../../support/sessions.ts';
 import { observation, seen } from '../../support/standing.ts';

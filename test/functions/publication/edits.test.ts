@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
-import type { Parameter } from '../../../functions/ports.ts';
 import { reviewAlerts } from '../../../functions/problems/active-alerts.ts';
 import { opensIncident } from '../../../functions/problems/problem.ts';
 import { describeEndpointEdit, describePlainEdits, listEditProblems } from '../../../functions/publication/edits.ts';
 import { trackPlainSyncTime } from '../../../functions/publication/plain-copies.ts';
 import { parsePublished } from '../../../functions/state/published-parameter.ts';
+import type { Parameter } from '../../../functions/views.ts';
 import { foreign, reported } from '../../support/edits.ts';
 import { answered, recordOf } from '../../support/readings.ts';
 import { east, endpointOf, instant, now, sessions } from '../../support/sessions.ts';

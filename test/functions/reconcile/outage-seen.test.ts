@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import { evaluatePrimaryDown } from '../../../functions/health/alarm-trigger.ts';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
-import type { AlarmView } from '../../../functions/ports.ts';
 import { detectOutage } from '../../../functions/reconcile/retrigger.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
+import type { AlarmView } from '../../../functions/views.ts';
 import {
   answered,
   failed,

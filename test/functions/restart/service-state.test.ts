@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Restart, RestartRecord } from '../../../functions/contract/restarts.ts';
-import type { CallResult } from '../../../functions/ports.ts';
 import { formatServiceState, getServiceState, listServiceStates } from '../../../functions/restart/service-state.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import { recordOf } from '../../support/readings.ts';
 import { east, endpointOf, west } from '../../support/sessions.ts';
 import { after, aNote, answer, aRestart, at, noAnswer, web } from './fixtures.ts';

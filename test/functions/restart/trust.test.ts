@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import type { CallResult, MemberView } from '../../../functions/ports.ts';
 import { isAddressEdited, isRefuted } from '../../../functions/restart/trust.ts';
+import type { CallResult, MemberView } from '../../../functions/views.ts';
 import { answered, failed, recordOf } from '../../support/readings.ts';
 import { east, instant, memberView, now, sessions, west } from '../../support/sessions.ts';
 

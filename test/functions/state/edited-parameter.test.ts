@@ -1,6 +1,5 @@
 import { expect, test } from '@jest/globals';
 import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
-import type { MemberView } from '../../../functions/ports.ts';
 import {
   getHighestTrustedParameter,
   isSuspect,
@@ -11,6 +10,7 @@ import {
 import { getRefutedValue } from '../../../functions/state/published-parameter.ts';
 import { isReported, updateReportedEndpoints } from '../../../functions/state/reported-endpoints.ts';
 import { getSeparatedRegion } from '../../../functions/state/roles.ts';
+import type { MemberView } from '../../../functions/views.ts';
 import { foreign, judged, reported } from '../../support/edits.ts';
 import { answered, failed, recordOf } from '../../support/readings.ts';
 import { aloneView, east, groupView, memberView, west } from '../../support/sessions.ts';

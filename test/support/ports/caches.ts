@@ -1,11 +1,5 @@
-import type {
-  CallResult,
-  Functions,
-  GroupView,
-  MemberView,
-  SeparationApi,
-  Topology,
-} from '../../../functions/ports.ts';
+import type { Functions, SeparationApi, Topology } from '../../../functions/ports.ts';
+import type { CallResult, GroupView, MemberView } from '../../../functions/views.ts';
 import { shardLook, witnessAnswer } from '../readings.ts';
 import { aloneView, endpointOf, groupView, memberView } from '../sessions.ts';
 import type { Hooks } from './hooks.ts';

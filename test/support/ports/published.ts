@@ -1,6 +1,7 @@
 import { deploymentNames, unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { RecordConflict } from '../../../functions/contract/errors.ts';
-import type { DnsRecords, Parameter, Parameters, RecordSet } from '../../../functions/ports.ts';
+import type { DnsRecords, Parameters } from '../../../functions/ports.ts';
+import type { Parameter, RecordSet } from '../../../functions/views.ts';
 import type { Hooks } from './hooks.ts';
 
 /** Parameter Store in memory: every version of every parameter, per Region, read as `name` or `name:version`. */

@@ -1,5 +1,5 @@
 import { listRestoreTestFindings } from '../../../../functions/backups/checks/findings.ts';
-import { getRecoveryRegion } from '../../../../functions/backups/checks/recovery-region.ts';
+import { getRecoveryRegion } from '../../../../functions/contract/backup-clusters.ts';
 import { valueOrUndefined } from '../../../../functions/shared/call-result.ts';
 import { type CacheState, findActiveRegionName } from '../../../inspect/cache/read-cache.ts';
 import { gdf } from '../../../output/programs.ts';

@@ -3,7 +3,7 @@ import type { Config } from '../../../../functions/contract/config.ts';
 import { deploymentNames } from '../../../../functions/contract/deployment.ts';
 import type { Region } from '../../../../functions/contract/region.ts';
 import { getTakeover } from '../../../../functions/contract/takeover.ts';
-import type { CallResult } from '../../../../functions/ports.ts';
+import type { CallResult } from '../../../../functions/views.ts';
 import { callWithTimeout } from '../../../aws/connect-to-aws.ts';
 import { type DeployedState, isStackMissing } from '../../../aws/deployed.ts';
 import type { Session } from '../../../aws/session.ts';

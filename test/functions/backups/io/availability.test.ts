@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../../failover.config.ts';
 import { checkCacheAvailability } from '../../../../functions/backups/io/availability.ts';
-import type { CallResult, MemberView } from '../../../../functions/ports.ts';
+import type { CallResult, MemberView } from '../../../../functions/views.ts';
 
 const { catalog } = config.backups ?? {};
 if (!catalog) throw new Error('the demo names its cache catalog');

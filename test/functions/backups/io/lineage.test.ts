@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../../failover.config.ts';
-import { parseBackupName } from '../../../../functions/backups/catalog.ts';
+import { parseBackupName } from '../../../../functions/backups/backup-names.ts';
 import {
   archiveRestoreRecords,
   recordClusterCreation,

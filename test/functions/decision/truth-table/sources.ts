@@ -1,7 +1,7 @@
 import type { ProbeMemory } from '../../../../functions/contract/journal.ts';
 import type { TouchResponse } from '../../../../functions/contract/touch.ts';
-import type { CallResult, GroupView } from '../../../../functions/ports.ts';
 import type { ClientAlarm } from '../../../../functions/state/observation.ts';
+import type { CallResult, GroupView } from '../../../../functions/views.ts';
 import { answered, failed, probeMemory, shardLook, witnessAnswer } from '../../../support/readings.ts';
 import { ago, east, groupView, memberView, metricAlarm, now, outside, west } from '../../../support/sessions.ts';
 

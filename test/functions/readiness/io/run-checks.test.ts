@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import { observeOutage } from '../../../../functions/health/io/gather.ts';
-import type { Parameter } from '../../../../functions/ports.ts';
 import { findings as readiness } from '../../../../functions/problems/catalogue.ts';
 import { describeFinding } from '../../../../functions/problems/problem.ts';
 import { checkReadiness, getCurrentReadiness, runCheapChecks } from '../../../../functions/readiness/io/run-checks.ts';
+import type { Parameter } from '../../../../functions/views.ts';
 import type { Stage } from '../../../support/ports.ts';
 import { endpointParameter, switchParameter } from '../../../support/ports.ts';
 import { printed } from '../../../support/printed.ts';

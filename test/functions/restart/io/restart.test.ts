@@ -6,9 +6,10 @@ import {
   restartRecordRequest,
 } from '../../../../functions/contract/restarts.ts';
 import { restart } from '../../../../functions/handlers/restart.ts';
-import type { CallResult, Pager, Parameters } from '../../../../functions/ports.ts';
+import type { Pager, Parameters } from '../../../../functions/ports.ts';
 import { publishParameter } from '../../../../functions/publication/io/parameter.ts';
 import type { Ecs, ServiceView } from '../../../../functions/restart-ports.ts';
+import type { CallResult } from '../../../../functions/views.ts';
 import { foreign } from '../../../support/edits.ts';
 import { manyDatastores } from '../../../support/many-datastores.ts';
 import { endpointParameter, stage } from '../../../support/ports.ts';
