@@ -1,3 +1,4 @@
+import type { GdfCall } from '../../functions/contract/advice.ts';
 import {
   type Advice,
   type Audience,
@@ -8,7 +9,7 @@ import {
 } from '../../functions/contract/advice.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { runbookPath } from '../../functions/contract/names.ts';
-import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
+import { gdfCleanupCommand } from '../../functions/paging/pages/cluster-commands.ts';
 import { gdf as program } from './programs.ts';
 
 /** The session settings that control how advice is printed. */
@@ -39,15 +40,21 @@ export const formatRunbookReference = (config: Audience, heading: string): strin
   return `${program} explain ${heading.includes(' ') ? toAnchor(heading) : heading}${flags}`;
 };
 
-/** Replaces the `gdf cleanup` commands in a list with one that has all their names, so that it waits only once. Pure. */
+/**
+ * Replaces the `gdf cleanup` commands in a list with one that has all their names, so that it waits only once. That is a
+ * dry run if any of them is. Pure.
+ */
 export const mergeCleanupCommands = (commands: readonly Advice[]): readonly Advice[] => {
-  const names = [...new Set(commands.flatMap(listCleanupNames))];
-  const others = commands.filter((command) => listCleanupNames(command).length === 0);
-  return names.length > 0 ? [gdfCommand('cleanup', names), ...others] : others;
+  const calls = commands.flatMap((command) => findCleanupCall(command) ?? []);
+  const names = [...new Set(calls.flatMap((call) => call.names))];
+  const options = { dryRun: calls.some((call) => call.options.dryRun) };
+  const others = commands.filter((command) => !findCleanupCall(command));
+  // biome-ignore lint/plugin: It merges commands that the planner has advised.
+  return names.length > 0 ? [gdfCleanupCommand(names, options), ...others] : others;
 };
 
-const listCleanupNames = (command: Advice): readonly string[] => {
+const findCleanupCall = (command: Advice): GdfCall | undefined => {
   const [part] = getAdviceParts(command);
   const call = typeof part === 'object' ? part.call : undefined;
-  return call?.verb === 'cleanup' && Object.keys(call.options).length === 0 ? call.names : [];
+  return call?.verb === 'cleanup' && call.names.length > 0 ? call : undefined;
 };

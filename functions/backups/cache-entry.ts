@@ -33,7 +33,7 @@ export const getBackedUpEntry = (
  * separation.
  */
 export const findDatastoreByCluster = (
-  { datastores }: Config,
+  { datastores }: Pick<Config, 'datastores'>,
   { region, id }: { readonly region: Region; readonly id: string },
 ): string | undefined =>
   Object.entries(datastores).find(([, { replicationGroups }]) => replicationGroups[region] === id)?.[0];

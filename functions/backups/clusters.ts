@@ -100,3 +100,13 @@ export const getRunClusterId = (
  */
 export const isUsableStatus = (status: string | undefined): boolean =>
   status === 'available' || status === 'snapshotting';
+
+/** Drops everything but the cluster's identity. */
+export const toClusterId = ({ region, id }: Cluster): Cluster => ({ region, id });
+
+/** Returns the setting of a cache that has this cluster ID. */
+export const getIdSetting = (cache: WithClusters, { region, id }: Cluster): string =>
+  getSpareId(cache, region) === id ? `restore.${region}.spare` : `replicationGroups.${region}`;
+
+export const describeUnreportedSpare = ({ id }: Pick<Cluster, 'id'>): string =>
+  `the spare ${id} cannot be used yet, because the other Region has not reported it`;

@@ -79,3 +79,7 @@ export const mayHaveExpired = (before: CacheContents, now: CacheContents, elapse
   if (!now.averageTtlMs) return now.expiring > 0 || expectedTotalTtlMs <= 0;
   return now.expiring * now.averageTtlMs * 2 >= expectedTotalTtlMs;
 };
+
+/** Counts the keys in a backup that never expire. If it does not say how many have a TTL, all of them may. */
+export const countPersistentKeys = ({ keys = 0, expiring = keys }: Partial<CacheContents> = {}): number =>
+  keys - expiring;

@@ -91,6 +91,8 @@ export const ClusterRecord = z.object({
    * then, the count is paged. After a planned move, it is not.
    */
   isCountPending: z.boolean().optional(),
+  /** The last check of the cluster during an outage of the active one. Without `keys`, it did not respond. */
+  outageCheck: z.object({ at: Instant, keys: z.number().optional() }).optional(),
   /** Set from the creation of a cluster until it is added to `CompletedCutovers`. */
   restored: RestoredCluster.optional(),
 });

@@ -51,6 +51,8 @@ export type Purpose =
   | 'Restore'
   | 'ReplaceCluster'
   | 'ChooseBackup'
+  /** A dry run that gives the steps that end the outage. */
+  | 'CheckFirst'
   /** Restores write availability in some other way. */
   | 'EndOutage'
   /** Moves clients away from a cluster that has later writes. */

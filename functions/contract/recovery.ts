@@ -10,6 +10,12 @@ export const RemainingTask = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('freeId'), name: z.string(), clusters: z.array(Cluster).readonly() }),
   /** Clients are away from home, and no restore is configured there. */
   z.object({ kind: z.literal('configure'), name: z.string() }),
+  /** A failback or a deletion needs a restore test that proves the backups. */
+  z.object({ kind: z.literal('test'), name: z.string() }),
+  /** Someone else's cluster has the ID in this setting, and a failback or its test needs it. */
+  z.object({ kind: z.literal('changeId'), name: z.string(), setting: z.string() }),
+  /** Clients are away from home, and these caches of the same services cannot fail back yet. */
+  z.object({ kind: z.literal('wait'), name: z.string(), caches: z.array(z.string()).readonly() }),
   /** Clients are away from their home Region, `to`. */
   z.object({ kind: z.literal('failback'), name: z.string(), to: Region }),
   /** A failover has ended in the configured home. Nothing enforces that setting, so `to` may be the real one. */

@@ -105,11 +105,25 @@ const CodedNotes = z
   .optional()
   .catch(undefined);
 
+/** The other restores that could end the outage. They only add advice, so they never fail a run either. */
+const Alternatives = z
+  .array(
+    z.object({
+      label: z.string(),
+      region: Region,
+      stateMachine: z.string().optional(),
+      input: z.record(z.string(), z.unknown()),
+    }),
+  )
+  .readonly()
+  .optional()
+  .catch(undefined);
+
 /** Output of `OpenRestore`. */
 export const StartedRestore = RestoreRequest.extend({
   region: Region,
-  /** The steps of 0.9.0 expect the coded notes here, and a run must survive an upgrade or a rollback. */
-  execution: Execution.extend({ codedNotes: CodedNotes }),
+  /** The steps of 0.9.0 accept new members only here, and a run must survive an upgrade or a rollback. */
+  execution: Execution.extend({ codedNotes: CodedNotes, alternatives: Alternatives }),
   openedAt: Instant,
   replicationGroupId: z.string(),
   /** The kind of the cluster that has or will get this id. Absent for a replication group. */

@@ -59,7 +59,14 @@ export const closeRestore =
     if (report.measured?.isDataProven) await saveProof(ports, settings, report);
     const isPermanent = report.endpoint !== undefined || report.outcome === 'passed';
     const published = state.published?.record;
-    const page = buildRestoreResultPage(report, { execution: execution.id, error, config, published: state.published });
+    const { alternatives } = execution;
+    const page = buildRestoreResultPage(report, {
+      execution: execution.id,
+      error,
+      config,
+      published: state.published,
+      alternatives,
+    });
     const { failed } = await notifyAll(log, {
       // The parameter may be lost before `WatchCaches` has seen it.
       ...(published && { parameter: () => saveLastPublished(journal, published) }),

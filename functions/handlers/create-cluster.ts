@@ -89,6 +89,7 @@ const addTestClusterHint = async (
 ): Promise<ClusterRefused> => {
   const cluster = valueOrUndefined(await attempt(() => clusters.read(id)));
   if (cluster?.testedBy === undefined || cluster.globalReplicationGroupId) return rejection;
+  // biome-ignore lint/plugin: A test cluster is none of the cache's clusters.
   const hint = `The test cluster ${id} uses the same quotas and subnets. To free them: ${formatAwsCommand(buildDeleteCommand({ region, id, kind: cluster.kind }))}`;
   return new ClusterRefused(`${withFullStop(rejection.message)} ${hint}`, { cause: rejection });
 };

@@ -19,6 +19,10 @@ import { listNotes, withNotes } from '../backups/restore/notes.ts';
 import { planRestore } from '../backups/restore/plan-restore.ts';
 import { describeExport } from '../backups/restore/test-notes.ts';
 import { getScaledUpNodeType } from '../backups/restore/warnings.ts';
+import { getValue } from '../backups/situation/known.ts';
+import { toOperation } from '../backups/situation/plan.ts';
+import { listAlternatives } from '../backups/situation/refusal.ts';
+import { entersIsolation } from '../backups/situation/situation.ts';
 import { getRecoveryRegion, isTestedInRegion, listClusterIdsInRegion } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import { InvalidRequest } from '../contract/errors.ts';
@@ -47,8 +51,8 @@ export const openRestore =
     validateRequest(request, { cache, region, execution: execution.name });
     const observation = await observeRestore(ports, settings, { request, execution });
     const { facts, clients, tests, downSince } = observation;
-    const { empty } = facts.request;
-    const replicationGroupId = facts.test?.id ?? facts.replicationGroupId;
+    const [{ empty }, { situation, slot }] = [facts.request, facts];
+    const replicationGroupId = facts.test?.id ?? slot.id;
     const identity = { replicationGroupId, ...(facts.test && { testedBy: execution.name }) };
     const {
       blockers,
@@ -72,7 +76,7 @@ export const openRestore =
     });
     const warmUp = request.existing || request.test ? undefined : cache.restore[region]?.warmUp;
     const { restoredAs, requiresRestoreTest } = getKindTraits(cache);
-    const kind = (!facts.test && facts.cluster?.kind) || restoredAs;
+    const kind = (!facts.test && getValue(slot.view)?.kind) || restoredAs;
     const next = blockers.length > 0 || request.dryRun ? 'close' : request.existing ? 'publish' : 'create';
     // A real run does not test the password, and its test write succeeds with the password that it has just set.
     const wasPasswordRejected = getPreviousPasswordFindings(observation.lastFindings).length > 0;
@@ -82,21 +86,22 @@ export const openRestore =
       ...planNotes,
       requiresRestoreTest && request.test && backup && { code: 'Export', text: describeExport(backup.manifest) },
     );
+    const alternatives = request.test ? [] : listAlternatives(situation, toOperation(slot, facts.request));
     const restore: Omit<StartedRestore, 'notes'> = {
       ...facts.request,
       region,
-      execution,
-      openedAt: facts.now.toISOString(),
+      execution: { ...execution, ...(alternatives.length > 0 && { alternatives }) },
+      openedAt: situation.now.toISOString(),
       replicationGroupId,
       ...(kind && { kind }),
       next,
       obstacles: [...blockers],
       ...plan,
-      ...(facts.isIsolated && { isIsolated: true }),
-      ...(facts.run && { isBesideRun: true }),
+      ...(clients && !request.test && entersIsolation(situation, region) && { isIsolated: true }),
+      ...(situation.run && { isBesideRun: true }),
       ...(clients?.isAlone && { isAlone: true }),
       ...(tests?.passed && { lastPass: tests.passed }),
-      ...(facts.servingRegion !== undefined && { servedBy: facts.servingRegion }),
+      ...(clients?.inUse.condition === 'served' && { servedBy: clients.inUse.region }),
       ...(clients && { inUse: clients.inUse }),
       ...(downSince && { downSince }),
       ...(clients?.dns && { dns: clients.dns }),

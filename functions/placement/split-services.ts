@@ -57,3 +57,17 @@ const listServices = (config: Config): readonly (readonly [service: string, cach
     .map((service) => [formatServiceName(service), service.caches] as const);
   return [...new Map(services.map((entry) => [entry.join(), entry])).values()];
 };
+
+/** Adds the caches that must move with these. A cache that is added may bring another service with it. */
+export const withCachesOfSameServices = (
+  config: Config,
+  { names, region }: { readonly names: readonly string[]; readonly region: Region },
+): readonly string[] => {
+  const moves = new Map(names.map((name) => [name, region]));
+  const added = placeServices(config, new Map(), moves).flatMap(({ leftBehind }) => leftBehind);
+  return added.length === 0 ? names : withCachesOfSameServices(config, { names: [...names, ...added], region });
+};
+
+/** Lists the other caches that a move of one cache to a Region takes along. */
+export const listCompanions = (config: Config, name: string, region: Region): readonly string[] =>
+  [...new Set(withCachesOfSameServices(config, { names: [name], region }))].filter((other) => other !== name);

@@ -4,9 +4,10 @@ import type { Page } from '../contract/page.ts';
 import type { RemainingTask } from '../contract/recovery.ts';
 import type { Region } from '../contract/region.ts';
 import type { DueRecoveryPage } from './plan-pages.ts';
+import { isFailbackPremature } from './remaining.ts';
 
 interface Sender {
-  readonly config: Pick<Config, 'backups'>;
+  readonly config: Config;
   readonly region: Region;
 }
 
@@ -26,7 +27,7 @@ export const buildRecoveryPage = ({ config, region }: Sender, { kind, names, tas
       // A planned move leaves the same tasks, and the parameter does not say why the clients moved.
       headline: kind === 'list' ? 'remaining tasks' : 'remaining tasks (last reminder)',
       summary: `These tasks remain for ${names.join(', ')}.`,
-      tasks,
+      tasks: tasks.filter((task) => !isFailbackPremature(config, task, tasks)),
       facts: [
         ...(tasks.some(blocksRestore)
           ? ['Until then, a Region cannot host the next restore. That opens a RestoreWouldFail incident within a day.']
@@ -55,4 +56,4 @@ export const buildRecoveryPage = ({ config, region }: Sender, { kind, names, tas
 };
 
 const blocksRestore = (task: RemainingTask): boolean =>
-  task.kind === 'cleanup' ? task.blocksRestore === true : task.kind === 'freeId' || task.kind === 'configure';
+  task.kind === 'cleanup' ? task.blocksRestore === true : ['freeId', 'configure', 'changeId'].includes(task.kind);

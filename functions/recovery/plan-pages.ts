@@ -92,7 +92,12 @@ const planRecovery = (
   }
   const open = entries.filter((entry) => entry.tasks?.length);
   const kind = ageMs >= reminderDelayMs ? 'reminder' : 'list';
-  const isReady = ageMs >= listDelayMs || tasks.every((task) => !('clusters' in task));
+  // There is only one list, so it waits for a failback that other caches are holding up.
+  const isHeldUp =
+    kind === 'list' &&
+    tasks.every((task) => task.kind === 'wait' || task.kind === 'cleanup') &&
+    tasks.some((task) => task.kind === 'wait');
+  const isReady = !isHeldUp && (ageMs >= listDelayMs || tasks.every((task) => !('clusters' in task)));
   const isDue = isReady && open.some(({ paged }) => (kind === 'list' ? !paged : paged !== kind));
   if (!isDue) return { entries };
   const page = { kind, names: open.map(({ name }) => name), tasks } as const;

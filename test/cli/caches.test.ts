@@ -6,8 +6,8 @@ import {
   formatOutageLines,
 } from '../../cli/inspect/cache/cache-readiness.ts';
 import { buildCacheReport } from '../../cli/inspect/cache/cache-report.ts';
+import { listStatusTasks } from '../../cli/inspect/cache/cache-situation.ts';
 import { formatCacheStatusLines, toCacheStatusJson } from '../../cli/inspect/cache/cache-status.ts';
-import { listCacheTasks } from '../../cli/inspect/cache/cache-tasks.ts';
 import {
   type CacheRegion,
   type CacheState,
@@ -37,6 +37,7 @@ import {
   spare,
   withSpare,
 } from '../functions/backups/a-backup.ts';
+import { withBackupListings } from '../functions/backups/a-situation.ts';
 import { printed } from '../support/printed.ts';
 
 const passed = {
@@ -83,7 +84,8 @@ const unwatchedSince = (ms: number) => ({
   published: answered({ ...aDoubt.parameter, promotedAt: ago(ms) }),
 });
 const withFlags = (flags: string) => ({ config, flags, awsFlags: '' });
-const todoOf = (read: CacheState): string => printed(buildCacheReport(read, withFlags('')).headline.action);
+const todoOf = (read: CacheState): string =>
+  printed(buildCacheReport(withBackupListings(read), withFlags('')).headline.action);
 const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLine(line, false)).join('\n');
 
 test.each([
@@ -134,14 +136,14 @@ test.each([
   ],
   [/us-west-2 is in use.*Another cluster in us-east-1 blocks a restore/s, true, restored()],
   [
-    /cannot write: writes to us-west-2 have been failing.*--existing --region us-east-1 --dry-run/s,
+    /cannot write: writes to us-west-2 have been failing.*--region us-east-1 --dry-run --existing/s,
     false,
     restored(notes({ outage })),
   ],
   [
-    /restore in us-west-2.*creating its cluster, but no run was found/,
+    /resume the restore in us-west-2.*creating catalog-usw2, but there appears to be no run/s,
     false,
-    reading({ cluster: answered({ status: 'creating', backup: 'b' }) }, notes({ outage })),
+    reading({ cluster: answered({ status: 'creating', backup: manifest.backup }) }, notes({ outage })),
   ],
   [
     /returns OOM.*Free memory.*restore will not help/s,
@@ -150,14 +152,14 @@ test.each([
   ],
   [/Wait for the restore.*has been running in us-west-2/, false, { ...reading({}, notes({ outage })), run: aRun }],
   [
-    /restore in us-west-2. It was stopped manually.*restore catalog --region us-west-2 --backup older --sandbox/s,
+    /restore in us-west-2.*restore catalog --region us-west-2 --backup catalog-\d+ --sandbox.*Someone stopped/s,
     false,
-    { ...reading({}, notes({ outage })), stopped: { ...aRun, asked: { backup: 'older' } } },
+    { ...reading({}, notes({ outage })), stopped: { ...aRun, asked: { backup: manifest.backup } } },
   ],
   [
-    /restore in us-west-2. It was stopped manually.*only if they have a network path to it/s,
+    /resume the restore in us-west-2.*only if they have a network path to it/s,
     false,
-    { ...reading({}, notes({ outage })), cache: { ...catalog, network: {} }, stopped: aRun },
+    { ...reading({}, notes({ outage })), cache: { ...catalog, network: {} }, stopped: { ...aRun, asked: {} } },
   ],
   [
     /Keys were lost(?!.*gdf load).*gdf restore/s,
@@ -190,7 +192,7 @@ test.each([
   ],
   [/use the datastore sessions/, true, { ...reading(), sourceDatastore: 'sessions' }],
 ])('gdf status for a cache prints %s', (words, canAllWrite, read) => {
-  expect(textOf(formatCacheStatusLines(read, withFlags(' --sandbox')))).toMatch(words);
+  expect(textOf(formatCacheStatusLines(withBackupListings(read), withFlags(' --sandbox')))).toMatch(words);
   expect(toCacheStatusJson(read)).toMatchObject({ datastore: 'catalog', canAllWrite });
 });
 
@@ -328,9 +330,9 @@ test.each([
   [1, undefined],
   [0, aRun],
 ])('gdf status offers %i ways to fail back (none during a restore)', (count, run) => {
-  expect(listCacheTasks({ ...restored(), cache: withSpare, run }).filter(({ kind }) => kind === 'freeId')).toHaveLength(
-    count,
-  );
+  const cache = { ...catalog, restore: { ...catalog.restore, [home]: Object(catalog.restore[away]) } };
+  const tasks = listStatusTasks(withBackupListings({ ...restored(), cache, run }));
+  expect(tasks.filter(({ kind }) => kind === 'freeId')).toHaveLength(count);
 });
 
 test.each([
@@ -386,13 +388,15 @@ const factsOf = ({ regions }: CacheState) => {
   const isAllRead = !/"(dark|refused|unread)"/.test(JSON.stringify(regions));
   const isUp = valueOrUndefined(own?.cluster)?.status === 'available';
   const isDown = (isUp ? [own] : regions).some((each) => valueOrUndefined(each?.notes)?.outage);
-  const isOtherRead = other?.cluster.outcome === 'answered' && other.published.outcome === 'answered';
+  // A denied read rules nothing out, because a run has its own role.
+  const isOtherUp = other && other.cluster.outcome !== 'dark' && other.published.outcome !== 'dark';
   return {
     isAllRead,
     isServed: isAllRead && isUp && !isDown,
-    mayMove: isDown && isOtherRead,
+    mayMove: isDown && isOtherUp,
     spare: valueOrUndefined(other?.cluster),
     backup: valueOrUndefined(other?.backup),
+    lacksBackup: other?.backup?.outcome === 'answered' && !other.backup.value,
   };
 };
 
@@ -409,13 +413,12 @@ test.each<['status' | 'ready', RegExp, string, (facts: ReturnType<typeof factsOf
     'status',
     /To restore: .*gdf restore/,
     'an outage, a backup and a free Region',
-    (is) => is.mayMove && is.backup && !is.spare,
+    (is) => is.mayMove && !is.lacksBackup && !is.spare,
   ],
   ['status', /--existing/, 'an outage and another cluster', (is) => is.mayMove && is.spare?.status === 'available'],
   ['status', /Nothing to do/, 'a writable cache and a backup', (is) => is.isServed && is.backup],
   ['status', /--timeout/, 'a failed read', (is) => !is.isAllRead],
-  ['ready', /delete it/, 'that clients use another cluster', (is) => is.isServed && is.spare],
-  ['ready', /Fail back to the home Region/, 'a cluster in the home Region', (is) => is.isAllRead && is.spare],
+  ['ready', /delete it|can be deleted/, 'that clients use another cluster', (is) => is.isServed && is.spare],
 ])('for any input, gdf %s prints %s only if it has observed %s', (command, words, _, isShown) => {
   const matching = advised.filter((each) => words.test(each[command]));
   expect(matching.length).toBeGreaterThan(0);
@@ -463,6 +466,8 @@ test('a cluster that clients have left is listed with its deletion, even if it b
   const rows = evaluateCacheReadiness(state).map((readiness) =>
     buildCacheReadinessRow({ config, flags: '', awsFlags: '' }, { readiness, now }),
   );
-  expect(rows).toMatchObject([{ state: 'ready', findings: [{ deletion: { value: 'cleanup catalog' } }] }]);
+  expect(rows).toMatchObject([
+    { state: 'ready', findings: [{ deletion: { value: 'cleanup catalog-usw2 --dry-run' } }] },
+  ]);
   expect(todoOf(state)).toMatch(/^You are still charged .*gdf cleanup catalog-usw2 --dry-run/);
 });

@@ -12,7 +12,7 @@ import { type ClusterMetrics, evaluateUsage, type Usage } from '../../cli/operat
 import config from '../../failover.config.ts';
 import type { ClusterView } from '../../functions/backup-ports.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
-import { buildCleanupCommand } from '../../functions/paging/pages/cleanup-command.ts';
+import { buildCleanupCommand } from '../../functions/paging/pages/cluster-commands.ts';
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import {
   abroad,
@@ -28,6 +28,7 @@ import {
   manifest,
   now,
 } from '../functions/backups/a-backup.ts';
+import { withBackupListings } from '../functions/backups/a-situation.ts';
 import { printed } from '../support/printed.ts';
 
 const minutesAgo = (minutes: number): number => now.getTime() - minutes * minuteMs;
@@ -35,7 +36,13 @@ const [activeHost, oldHost] = ['master.catalog-use1.x.use1.cache.amazonaws.com',
 const parameter = { ...aDoubt.parameter, epoch: { counter: 3, region: home }, primary: activeHost };
 const earlier = { ...parameter, epoch: { counter: 2, region: away }, primaryRegion: away, primary: 'other.host' };
 const notes = (id: string, keys: number | undefined, more: object = {}) =>
-  answered({ outage: undefined, tests: {}, check: undefined, lastKeyCounts: new Map([[id, keys]]), ...more });
+  answered({
+    outage: undefined,
+    tests: {},
+    check: undefined,
+    clusters: new Map([[id, { shards: keys === undefined ? [] : [{ shard: '0', stream: 's', keys }] }]]),
+    ...more,
+  });
 
 interface Changes extends Partial<Omit<Candidate, 'state' | 'view' | 'usage'>> {
   readonly movedMs?: number;
@@ -64,7 +71,7 @@ const aCandidate = ({ movedMs = hourMs, state, active, unused, view, usage, ...m
     view: unused?.cluster ?? cluster,
     dns: answered(activeHost),
     usage: answered({ hosts: [oldHost], keys: 200, unwrittenSince: minutesAgo(60), ...idle, ...usage }),
-    state: { ...cache, regions, lastGoodBackup, stopped: undefined, now, ...state },
+    state: withBackupListings({ ...cache, regions, lastGoodBackup, stopped: undefined, now, ...state }),
     ...more,
   };
 };
@@ -76,7 +83,17 @@ const verdictOf = (candidate: Candidate): string => {
 
 const justMoved = { movedMs: 2 * minuteMs };
 const justUsed = { lastUsedAt: minutesAgo(5), idleMs: 0 };
-const prepared = { unpublishedSince: minutesAgo(10), unused: { notes: notes(abroad.id, undefined) } };
+const restoredAgo = (minutes: number) => {
+  const restored = {
+    region: away,
+    backup: manifest.backup,
+    dataFrom: manifest.dataFrom,
+    openedAt: ago(minutes * minuteMs),
+  };
+  const clusters = new Map([[abroad.id, { shards: [], restored }]]);
+  return { unpublishedSince: minutesAgo(minutes), unused: { notes: notes(abroad.id, undefined, { clusters }) } };
+};
+const prepared = restoredAgo(10);
 const outage = { since: ago(minuteMs), told: [], revision: 1 };
 const service = (state: string) => ({
   services: [{ cluster: 'production', service: 'web', region: away, state, detail: '' }] as never,
@@ -141,7 +158,6 @@ test.each<[string, string, Changes]>([
     { ...keysLost, state: { lastGoodBackup: manifest } },
   ],
   ['keys were lost after the confirmation', 'skip SuspectBackup', { ...keysLost, confirmed: aCandidate() }],
-  ['the cache is unproven', 'skip Unproven', { state: { isUnproven: true } }],
   ['it is taking a snapshot', 'wait Busy', { view: { status: 'snapshotting' } }],
   ['its status is unusual', 'skip Busy', { view: { status: 'incompatible-network' } }],
   ['a node has no metrics', 'skip NoMetrics', { usage: { reportedAt: undefined } }],
@@ -153,6 +169,14 @@ test.each<[string, string, Changes]>([
   ['it failed, and is published', 'skip InUse', { ...atHome, view: { status: 'create-failed' } }],
 ])('if %s: %s, whether or not it is named', (_, verdict, changes) => {
   expect([false, true].map((isNamed) => verdictOf(aCandidate({ ...changes, isNamed })))).toEqual([verdict, verdict]);
+});
+
+test('an unproven cache keeps its clusters, except in the recovery Region, where they block the test', () => {
+  const state = { isUnproven: true };
+  expect(verdictOf(aCandidate({ state: { ...state, cache: { ...catalog, home: away } }, isNamed: true }))).toBe(
+    'skip Unproven',
+  );
+  expect(verdictOf(aCandidate({ state }))).toBe('delete');
 });
 
 test('a cluster whose metrics cannot be read is skipped', () => {
@@ -199,7 +223,7 @@ test.each<[string, string, string, Changes]>([
     'it was prepared before the last cutover',
     'skip StillUsed',
     'skip StillUsed',
-    { ...prepared, unpublishedSince: minutesAgo(61), usage: { ...justUsed, maxCommands: 1 } },
+    { ...restoredAgo(61), usage: { ...justUsed, maxCommands: 1 } },
   ],
   [
     'a prepared cluster has no metrics yet',

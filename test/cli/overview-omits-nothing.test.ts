@@ -10,8 +10,9 @@ import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import * as backups from '../functions/backups/a-backup.ts';
 import { answered, dark, datastore, east, now, reportOf, west } from '../support/region-reports.ts';
+import { config as wholeConfig } from '../support/sessions.ts';
 
-const options = { flags: '', awsFlags: '', config: { account: '1' } };
+const options = { flags: '', awsFlags: '', config: { ...wholeConfig, account: '1' } };
 const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLine(line, false)).join('\n');
 
 const web = { cluster: 'prod', service: 'web' };

@@ -11,14 +11,16 @@ import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
 import { formatTime, hourMs, minuteMs } from '../../functions/shared/time.ts';
 import * as backups from '../functions/backups/a-backup.ts';
+import { withBackupListings } from '../functions/backups/a-situation.ts';
 import { answered, dark, datastore, east, now, reportOf, west } from '../support/region-reports.ts';
+import { config } from '../support/sessions.ts';
 
 const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLine(line, false)).join('\n');
 
 const overviewOf = (readings: Partial<OverviewData>): readonly Line[] =>
   formatStatusOverview(
-    { datastores: [], caches: [], ...readings },
-    { flags: ' --sandbox', awsFlags: '', config: { account: '1', runbook: 'runbook.md' } },
+    { datastores: [], ...readings, caches: (readings.caches ?? []).map(withBackupListings) },
+    { flags: ' --sandbox', awsFlags: '', config: { ...config, account: '1', runbook: 'runbook.md' } },
   );
 
 const statusOf = (name: string, changes: Partial<Status> = {}): Status => ({

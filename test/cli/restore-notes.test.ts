@@ -9,7 +9,6 @@ import { planRestore } from '../../functions/backups/restore/plan-restore.ts';
 import { buildRestoreResultPage } from '../../functions/backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../../functions/backups/restore/restore-report.ts';
 import type { Config } from '../../functions/contract/config.ts';
-import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import type { ClusterInUse, RestoreState } from '../../functions/contract/restore.ts';
 import { hourMs } from '../../functions/shared/time.ts';
 import {
@@ -21,9 +20,9 @@ import {
   counted,
   home,
   manifest,
-  now,
   withSpare,
 } from '../functions/backups/a-backup.ts';
+import { aRestoreContext } from '../functions/backups/a-situation.ts';
 import { configOf } from '../simulation/assembly/shapes.ts';
 import { diceFor, oneOf } from '../simulation/dice.ts';
 
@@ -96,15 +95,16 @@ const randomRun = (cache: string, random: () => number): RestoreState => {
     manifest: { ...manifest, ...contents },
   };
   const plan = planRestore(
-    {
-      ...{ deployment: unnamedDeployment, request, region: away, replicationGroupId: `${cache}-usw2`, now },
+    aRestoreContext({
+      request,
+      cache: { ...catalog, replicationGroups: { ...catalog.replicationGroups, [away]: `${cache}-usw2` } },
+      target: { region: away, id: `${cache}-usw2` },
       backups: [backup, ...pick([], [{ ...backup, name: 'newer', at: 1, missing: ['a file'] }])],
       cluster: 'existing' in options ? { status: 'available' } : undefined,
-      servingRegion: undefined,
-      promotedAt: pick('', ago(hourMs)),
+      leftAt: pick('', ago(hourMs)),
       isStandaloneNodeId: pick(true, false),
       sides: { from: counted(home, 100), to: counted(away, pick(0, 100)) },
-    },
+    }),
     (chosen) => buildCreateRequest(chosen, { cache: catalog, region: away }),
   );
   const notes = listNotes(

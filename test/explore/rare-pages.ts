@@ -1,5 +1,4 @@
 import { describeCutoverRisk } from '../../functions/backups/restore/compare-clusters.ts';
-import type { ObservedCacheOutage } from '../../functions/backups/watch/observed-outage.ts';
 import { buildCacheDownPage } from '../../functions/backups/watch/outage-pages.ts';
 import type { Evidence } from '../../functions/contract/evidence.ts';
 import type { Page } from '../../functions/contract/page.ts';
@@ -9,6 +8,7 @@ import { buildUnavailablePage } from '../../functions/paging/pages/unavailable.t
 import { differences, findings } from '../../functions/problems/catalogue.ts';
 import { toProblemName } from '../../functions/problems/problem.ts';
 import { rejectsCredentials } from '../../functions/shared/redis-errors.ts';
+import { anOutage, type SeenOutage } from '../functions/backups/a-situation.ts';
 import { buildOutcomePage, cache, restore } from '../functions/paging/a-page-of-each-kind.ts';
 import { assessmentOf, nothingBeside } from '../support/evidence.ts';
 import { answered } from '../support/readings.ts';
@@ -22,19 +22,21 @@ const place = { datastore: 'sessions', region: west, outage: instant(ago(120)), 
 const held = (evidence: Partial<Evidence>): Page =>
   buildUnavailablePage({ ...place, ...assessmentOf(evidence), extraObservations: nothingBeside });
 
-const cacheDown = (seen: Partial<ObservedCacheOutage>): Page =>
-  buildCacheDownPage({
-    ...{
-      name: 'catalog',
-      cache,
-      localRegion: west,
-      inUse: { region: east, id: 'catalog-use1' },
-      outage: place.outage,
-      now: new Date(now),
-    },
-    availability: { ...availability, isRegionUnresponsive: true, isAuthRejected: false },
-    ...seen,
-  });
+const cacheDown = (seen: Partial<SeenOutage>): Page =>
+  buildCacheDownPage(
+    anOutage({
+      ...{
+        name: 'catalog',
+        cache,
+        localRegion: west,
+        inUse: { region: east, id: 'catalog-use1' },
+        outage: place.outage,
+        now: new Date(now),
+      },
+      availability: { ...availability, isRegionUnresponsive: true, isAuthRejected: false },
+      ...seen,
+    }),
+  );
 
 const holding = (keys: number) => ({
   region: west,
@@ -69,8 +71,13 @@ export const rarePages: readonly Page[] = [
     { name: 'sessions', datastore: sessions, localRegion: west, readAt: now },
     intent(2, { kind: 'switchover' }),
   ),
-  cacheDown({ inUse: { region: west, id: 'catalog-usw2' }, used: answered(undefined) }),
-  cacheDown({ unused: { status: 'create-failed' } as ObservedCacheOutage['unused'] }),
+  cacheDown({
+    inUse: { region: west, id: 'catalog-usw2' },
+    used: answered(undefined),
+    availability: { state: 'unserved', detail: 'it is gone', isRegionUnresponsive: false, isAuthRejected: false },
+  }),
+  cacheDown({ unused: { status: 'available' }, countedCluster: holding(0) }),
+  cacheDown({ unused: { status: 'create-failed', backup: 'b' } }),
   restore('planned', { obstacles: [finding.detail], findings: [finding] }),
   restore('failed', { reason: 'RestoreFailed: catalog-usw2 is create-failed' }),
   restore('planned', { obstacles: [fewKeys], needsAccept: true }),

@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
 import type { Gdf } from '../stage/actors/gdf.ts';
 import type { Stage } from '../stage/stage.ts';
+import { offered } from './several-caches.ts';
 import { away, home, inUse, saying, told } from './with-gdf.ts';
 
 const backUp = async (stage: Stage, gdf: Gdf['run']): Promise<string> => {
@@ -69,7 +70,7 @@ test('an operator is warned before moving clients back to a full cluster', () =>
     expect(await gdf(`gdf restore --existing --region ${home} --dry-run`)).toMatchObject(saying(0, warning));
   }));
 
-test('an outage page lists the command that moves clients to an outdated cluster after the command that checks it', () =>
+test('an outage page offers only the check of an outdated cluster, which gives the command that moves clients to it', () =>
   told('cache', async (stage, gdf) => {
     await gdf('gdf restore --fresh');
     await stage.advance(65 * minuteMs);
@@ -77,9 +78,10 @@ test('an outage page lists the command that moves clients to an outdated cluster
     stage.caches.kill(away);
     await stage.advance(6 * minuteMs);
     const page = String(stage.see.pages(away).at(-1)?.detail?.message);
-    const [checking = '', accepting = ''] = page.match(/^gdf restore .*--existing.*$/gm) ?? [];
-    expect(await gdf(checking)).toMatchObject(saying(1, /catalog-use1 is missing those writes/));
-    expect(page).toMatch(/the run stops if.*:\ngdf restore .*--existing\n/);
+    const [checking = '', ...others] = page.match(/^gdf restore .*--existing.*$/gm) ?? [];
+    const check = await gdf(checking);
+    expect([check, others]).toMatchObject([saying(1, /catalog-use1 is missing those writes/), []]);
+    const accepting = offered(check, 'To move the clients anyway');
     expect(await gdf(accepting)).toMatchObject(saying(0, /The request accepts this risk: catalog-use1 is missing/));
     expect(stage.see.published(home)?.primaryRegion).toBe(home);
   }));
@@ -144,10 +146,10 @@ test('while a rollback runs, nothing advises or starts a second restore', () =>
     await stage.people.start(home, { datastore: undefined, cache: 'catalog', backup }, { workflow: 'restore' });
     await stage.advance(minuteMs);
     expect(await gdf('gdf status')).toMatchObject(saying(1, /Wait for the restore.*has been running in us-east-1/));
-    expect(await gdf('gdf restore')).toMatchObject(
+    expect(await gdf(`gdf restore --region ${away}`)).toMatchObject(
       saying(1, /^(?!.*S3 has not replicated).*a restore is in progress in us-east-1/s),
     );
-    const dryRun = await gdf(`gdf restore --region ${home} --dry-run`);
+    const dryRun = await gdf('gdf restore --dry-run');
     expect(dryRun).toMatchObject(saying(0, /Wait for the running restore(?!.*gdf restore)/s));
     await stage.advance(6 * minuteMs);
     expect(pagesOf(stage)).toMatch(/^(?!.*gdf restore).*Wait for the restore.*RESTORED/s);

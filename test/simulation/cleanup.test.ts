@@ -90,7 +90,9 @@ test('after an outage, three commands fail back every kind of cache and make it 
     expect(deletedIn(stage)).toEqual(['carts-usw2', 'catalog-usw2', 'legacy-usw2']);
     const ready = await gdf('gdf ready');
     expect(ready).toMatchObject(saying(1, /^(?!.*aws )/s));
-    expect(offered(ready, 'To delete those clusters')).toBe(offered(first, 'If you no longer need'));
+    expect(offered(ready, 'those clusters can be deleted')).toBe(
+      `${offered(first, 'If you no longer need')} --dry-run`,
+    );
     expect(await gdf(offered(first, 'If you no longer need'))).toMatchObject(
       saying(0, /(deleted, with the final snapshot final-.*){3}Deleted 3 of 3/s),
     );

@@ -59,7 +59,7 @@ test('without a backup, the page advises recreating the deleted cluster, which e
     const advice = /create an empty cluster with the same ID in us-east-1/;
     for (const region of [home, away]) {
       expect(listPages(stage, region, 'ALARM: catalog')).toEqual([expect.stringMatching(advice)]);
-      expect(listPages(stage, region, 'ALARM: catalog').join()).not.toContain('gdf restore');
+      expect(listPages(stage, region, 'ALARM: catalog').join()).not.toMatch(/gdf restore (?!.*--dry-run)/);
     }
     await stage.people.createEmptyCluster(home);
     await stage.advance(15 * minuteMs);

@@ -98,7 +98,7 @@ test('alongside a working cache, the offered commands move clients to the empty 
   }));
 
 test.each([
-  ['', ' --empty', /a restore from a backup is in progress/, /created from catalog-\d+/],
+  ['', ' --empty', /a restore is in progress/, /created from catalog-\d+/],
   [' --empty', '', /a restore without data is in progress/, /created without data/],
 ])('a run never continues with the cluster of the other kind: "%s", then "%s"', (begun, other, running, stopped) =>
   told('cache', async (stage, gdf) => {

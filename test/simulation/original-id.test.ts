@@ -16,7 +16,7 @@ test('the printed commands bring caches back to their original hosts, except a s
     );
     const plan = await gdf(`gdf move --region ${home} --dry-run`);
     expect(plan).toMatchObject(saying(0, /catalog-use1-b.*stop your Terraform/s));
-    expect(offered(plan, 'To reuse the original IDs')).toBe('gdf cleanup catalog-use1 carts-use1');
+    expect(offered(plan, 'To reuse the original IDs')).toBe('gdf cleanup catalog-use1 carts-use1 --dry-run');
 
     const cleanup = await gdf('gdf cleanup catalog-use1 carts-use1 legacy-use1');
     expect(cleanup).toMatchObject(saying(0, /^(?!.*import).*stop your pipeline/s));
@@ -38,6 +38,7 @@ test('with both IDs taken, --fresh says how to free the original, and compares t
     await stage.advance(3 * minuteMs);
     const blocked = await gdf(fresh);
     expect(blocked).toMatchObject(saying(1, /stop your Terraform/));
-    await gdf(offered(blocked, 'If you no longer need it'));
+    const preview = await gdf(offered(blocked, 'If you no longer need it'));
+    await gdf(offered(preview, 'To start the deletion'));
     expect(await gdf(fresh)).toMatchObject(saying(0, /^(?!.*import).*has kept its host/s));
   }));

@@ -94,7 +94,7 @@ test.each([{}, { ecsServices: true } as const])(
       const names = [...caches, ...Object.keys(stage.config.datastores)].toSorted();
       expect((await gdf('gdf status')).text).toContain(`gdf move ${names.join(' ')} --region ${home} --dry-run`);
       expect((await gdf('gdf ready')).text).toMatch(
-        /^(?!.*(aws |--dry-run)).*To delete those clusters[^\n]*:\n {2}\S*gdf cleanup( \w+-use1)+\n/s,
+        /^(?!.*(aws |--existing)).*those clusters can be deleted[^\n]*:\n {2}\S*gdf cleanup( \w+-use1)+ --dry-run\n/s,
       );
     }),
   5 * minuteMs,

@@ -126,7 +126,7 @@ test.each([
     expect(await gdf(`gdf restore catalog --region ${region}`)).toMatchObject({ status: 0 });
     await stage.advance(hourMs / 3);
     if (region === home && shape !== 'serverless')
-      expect((await gdf('gdf ready')).text).toMatch(/held 9\d\d keys.*delete it/);
+      expect((await gdf('gdf ready')).text).toMatch(/held 9\d\d keys.*can be deleted/);
     if (region === home)
       expect((await gdf(`gdf restore catalog --region ${home} --dry-run`)).text).toMatch(/held 9\d\d keys/);
     stage.caches.resume(first);

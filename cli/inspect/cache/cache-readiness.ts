@@ -6,21 +6,21 @@ import {
   isFailedCheck,
   listMissingSettingFindings,
   listRestoreTestFindings,
-} from '../../../functions/backups/checks/findings.ts';
-import {
-  checkRecoveryRegionClusters,
-  describeTestBlocker,
   recoveryRegionSubjects,
-} from '../../../functions/backups/checks/recovery-region.ts';
-import {
-  buildUntestedCacheFinding,
-  formatUntestedWarning,
-} from '../../../functions/backups/checks/restore-test-status.ts';
+} from '../../../functions/backups/checks/findings.ts';
+import { formatUntestedWarning } from '../../../functions/backups/checks/restore-test-status.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { getRemainingKeysBound } from '../../../functions/backups/contents.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { getStateSinceBackup } from '../../../functions/backups/restore/last-known-state.ts';
 import { listChangeWarnings } from '../../../functions/backups/restore/warnings.ts';
+import { findWaitingCluster } from '../../../functions/backups/situation/choose-slot.ts';
+import {
+  buildUntestedCacheFinding,
+  describeTestBlocker,
+  listClusterFindings,
+} from '../../../functions/backups/situation/readiness.ts';
+import { describeWaitingCluster } from '../../../functions/backups/situation/wording.ts';
 import { advice, getAdviceParts, print } from '../../../functions/contract/advice.ts';
 import { getRecoveryRegion, getSpareId, isTestedInRegion } from '../../../functions/contract/backup-clusters.ts';
 import { parseIntervalMs } from '../../../functions/contract/backups.ts';
@@ -45,7 +45,8 @@ import { gdf } from '../../output/programs.ts';
 import { formatLocations, type Line, warning } from '../../output/text.ts';
 import { type Conclusion, type Finding, type LastCheck, type Row, withPasswordCopyHints } from '../readiness/rows.ts';
 import { describeCacheClients, findCacheOutage, isCacheWritable, rejectsHealthChecks } from './cache-clients.ts';
-import { findClusterView, findCurrentCluster, findLastKeyCount, listObservedClusters } from './cache-clusters.ts';
+import { findClusterView, findCurrentCluster } from './cache-clusters.ts';
+import { mayHaveLostKeys, toSituation } from './cache-situation.ts';
 import { hasOngoingWrites, listOldClusterFindings } from './old-clusters.ts';
 import {
   type CacheRegion,
@@ -55,7 +56,6 @@ import {
   isCacheUnmonitored,
   listUnreadableRegions,
 } from './read-cache.ts';
-import { describeWaitingCluster, findWaitingCluster } from './waiting-cluster.ts';
 
 /** Whether a Region could restore a cache. `checkedAt` is the time of the last `MeasureBackups` check. */
 interface CacheReadiness extends LastCheck<RestoreFinding> {
@@ -89,7 +89,7 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
   const activeCluster = findCurrentCluster(cacheState);
   // With a spare, the clients' Region is the first choice for a restore.
   const isInUse = region === activeCluster?.region && getSpareId(cache, region) === undefined;
-  const { check, tests, spares } = { ...valueOrUndefined(notes) };
+  const { check, tests } = { ...valueOrUndefined(notes) };
   const recordedFindings = (check?.findings ?? []).filter((item) => {
     if (item.subject === 'backup') return backup?.outcome !== 'answered';
     if (recoveryRegionSubjects.includes(item.subject))
@@ -103,47 +103,26 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
           (finding) => (region === cache.home && !tests.passed ? withOtherRegionsTest(finding, cacheState) : finding),
         )
       : [];
-  // A cluster that belongs to a running restore is not a blocker.
-  const clusters = listObservedClusters(cacheState)
-    .filter((item) => item.region === region)
-    .map(({ id, view }) => ({
-      id,
-      cluster: cacheState.run?.region === region ? undefined : valueOrUndefined(view),
-      lastKeyCount: findLastKeyCount(cacheState, { region, id }),
-    }));
-  const isCopy = cacheState.sourceDatastore !== undefined;
-  const context = {
-    deployment,
-    name,
-    cache,
-    region,
-    inUse: activeCluster,
-    clusters,
-    latestBackup: valueOrUndefined(backup)?.backup,
-    reported: spares,
-    isCopy,
-    isUnproven,
-    hasGdf: true,
-  };
-  const targetFindings = checkRecoveryRegionClusters(context);
+  const situation = toSituation(cacheState);
+  const targetFindings = listClusterFindings(situation, { region, hasGdf: true });
   const testCoverageFindings =
-    isUnproven && !isInUse
-      ? [...testResults.filter(isBlocking), buildUntestedCacheFinding(deployment, name)]
-      : testResults;
+    isUnproven && !isInUse ? [...testResults.filter(isBlocking), buildUntestedCacheFinding(situation)] : testResults;
   const hasClusterFinding = targetFindings.some(({ subject }) => subject === 'cluster');
-  const testBlocker = describeTestBlocker(context);
+  const testBlocker = describeTestBlocker(situation, { region, hasGdf: true });
   const suggestsDeletion = !hasClusterFinding && isStateVerified(cacheState);
   const action =
-    testBlocker && !suggestsDeletion ? 'A test cannot start while an existing cluster is blocking it.' : testBlocker;
+    testBlocker?.slot && !suggestsDeletion
+      ? 'A test cannot start while an existing cluster is blocking it.'
+      : testBlocker?.todo;
   // The cluster is billed even while no test is due.
   const unusedClusterFindings =
-    testBlocker && suggestsDeletion && testCoverageFindings.every(isBlocking)
+    testBlocker?.slot && suggestsDeletion && testCoverageFindings.length === 0
       ? [
           {
             reason: 'TestClusterLeft',
             subject: 'test',
             detail: `${region} has a cluster that is not the active one`,
-            todo: testBlocker,
+            todo: testBlocker.todo,
           },
         ]
       : [];
@@ -152,7 +131,7 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
     cacheState.sourceDatastore === undefined
       ? listMissingSettingFindings(valueOrUndefined(backup), { cache, region })
       : [];
-  const restoreFindings = [
+  const otherFindings = [
     ...targetFindings,
     ...unusedClusterFindings,
     ...listBackupFindings(source, cacheState),
@@ -160,7 +139,13 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
     ...missingSettings,
     ...(region === cacheState.lastGoodBackup?.region ? [] : (cacheState.groupFindings ?? [])),
     ...listChangeFindings(source, cacheState),
-    ...testCoverageFindings.map((item) => (action && !isBlocking(item) ? { ...item, todo: action } : item)),
+  ];
+  // A test is a restore, so whatever blocks one blocks the other.
+  const todo =
+    action ?? (otherFindings.some(isBlocking) ? 'A test would fail too. Fix the problems above first.' : undefined);
+  const restoreFindings = [
+    ...otherFindings,
+    ...testCoverageFindings.map((item) => (todo ? { ...item, todo } : item)),
   ].map((item) => ({
     ...withSafeAction(item, cacheState),
     isBlocking: isBlocking(item),
@@ -312,7 +297,9 @@ const listBackupFindings = ({ region, backup }: CacheRegion, cacheState: CacheSt
   }
   if (now.getTime() - Date.parse(backup.value.dataFrom) <= 2 * parseIntervalMs(cache.every)) return [];
   const detail = `The last good backup is older than twice the backup interval of ${cache.every}`;
-  const action = advice`Later backups are missing or suspect. To see what to do, run: ${gdfCommand('status', name)}`;
+  const action = mayHaveLostKeys(cacheState)
+    ? advice`Later backups are suspect. To see what to do, run: ${gdfCommand('status', name)}`
+    : advice`Later backups are missing, or have not been copied to ${region}. To take one, run: ${gdfCommand('backup', name)}`;
   return [{ reason: 'backup-age', subject: 'backup', detail, todo: print(deployment, action) }];
 };
 
@@ -346,7 +333,7 @@ export const formatCutoverLines = (cacheState: CacheState): readonly Line[] =>
 
 /** The findings offer to delete the cluster, although the operator may be halfway through a restore. Pure. */
 const listWaitingClusterNotes = (cacheState: CacheState): readonly string[] => {
-  const waiting = findWaitingCluster(cacheState);
+  const waiting = findWaitingCluster(toSituation(cacheState));
   return waiting ? [`${describeWaitingCluster(waiting)} Delete it only if you no longer want that.`] : [];
 };
 

@@ -1,86 +1,80 @@
 import type { RestoreExecution } from '../../../functions/backup-ports.ts';
-import { adviseOnLateRestore, findAlternativeRegion } from '../../../functions/backups/advice/late-restore.ts';
+import { formatReplacedClusterHint, formatRunningRestore } from '../../../functions/backups/advice/messages.ts';
+import { findWaitingCluster } from '../../../functions/backups/situation/choose-slot.ts';
+import { findAlternativeRestore } from '../../../functions/backups/situation/late-restore.ts';
+import type { Offer } from '../../../functions/backups/situation/offers.ts';
 import {
-  describeCacheStep,
-  formatBlockingCluster,
-  formatDeletionAdvice,
+  adviseOnDeletion,
+  adviseOnOutage,
   formatOutageCondition,
-  formatRecreationAdvice,
-  formatReplacedClusterHint,
-  formatRunningRestore,
-  formatUnreachableTargetAdvice,
-  type StepFacts,
-} from '../../../functions/backups/advice/messages.ts';
-import type { CacheOutage, CacheStep } from '../../../functions/backups/advice/next-step.ts';
-import { getNextCacheStep, isDeleted, shouldResumeRestore } from '../../../functions/backups/advice/next-step.ts';
-import { type DescribedCluster, isLatestRestore } from '../../../functions/backups/advice/restore-targets.ts';
-import { listPersistentBlockers } from '../../../functions/backups/checks/recovery-region.ts';
-import { getIdIfAmbiguous, isSameCluster, toCluster } from '../../../functions/backups/clusters.ts';
-import { getResumeOptions } from '../../../functions/backups/restore/empty.ts';
+  getLeadStep,
+  isDefaultRestore,
+} from '../../../functions/backups/situation/outage-advice.ts';
+import type { Route } from '../../../functions/backups/situation/plan.ts';
+import { getTargetRegion } from '../../../functions/backups/situation/plan.ts';
+import { offerAbandoning } from '../../../functions/backups/situation/remaining.ts';
+import type { Situation } from '../../../functions/backups/situation/situation.ts';
+import { findActiveSlot, getSlot, isWritable } from '../../../functions/backups/situation/situation.ts';
+import type { Slot } from '../../../functions/backups/situation/slots.ts';
+import { isDeleted } from '../../../functions/backups/situation/slots.ts';
+import { describeWaitingCluster, offerCutover } from '../../../functions/backups/situation/wording.ts';
 import type { Advice } from '../../../functions/contract/advice.ts';
 import { advice } from '../../../functions/contract/advice.ts';
-import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
-import { acceptCaveat, entersIsolatedNetwork } from '../../../functions/contract/isolation.ts';
+import { mayHaveFixedHost } from '../../../functions/contract/fixed-host.ts';
 import type { PageMove } from '../../../functions/contract/page.ts';
-import type { ClusterInUse } from '../../../functions/contract/restore.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import { newHostWarning } from '../../../functions/paging/lead/after-move.ts';
+import { getPathWarning, getServiceWarning } from '../../../functions/paging/lead/reachability.ts';
 import { getSplitWarning } from '../../../functions/paging/lead/split-warning.ts';
-import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
-import { hasDeclaredPath } from '../../../functions/placement/network-path.ts';
-import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { gdfCommand, toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { isCritical, isUrgent } from '../../output/notes.ts';
-import { isRegionUnreachable } from '../datastore/read-region.ts';
-import type { Action, NextStep } from '../status/steps.ts';
-import { toStepAdvice } from '../status/steps.ts';
-import { evaluateActiveCluster, findCacheOutage, findOpenKeyLoss, isCacheWritable } from './cache-clients.ts';
-import { findClusterView, findCurrentCluster, getDefaultRestoreTarget } from './cache-clusters.ts';
-import { listCacheTasks } from './cache-tasks.ts';
-import type { CacheRegion, CacheState } from './read-cache.ts';
-import { buildRetryStep, listStepsWithoutOutage } from './steps-without-outage.ts';
-import {
-  describeWaitingCluster,
-  findWaitingCluster,
-  listCutoverCaveats,
-  offerCutover,
-  offerDeletion,
-} from './waiting-cluster.ts';
+import type { NextStep } from '../status/steps.ts';
+import { findCacheOutage, findOpenKeyLoss } from './cache-clients.ts';
+import { listStatusTasks, toSituation } from './cache-situation.ts';
+import type { CacheState } from './read-cache.ts';
+import { findActiveRegionName } from './read-cache.ts';
+import { listStepsWithoutOutage } from './steps-without-outage.ts';
 
 /**
- * Recommends the next step for a cache. Because a restore loses writes, it is recommended only for a recorded outage,
- * and only in a Region that gdf could read. `steps` is empty only if every read succeeded. Pure.
+ * Recommends the next step for a cache. Because a restore loses writes, it is recommended only for a recorded outage.
+ * `steps` is empty only if every read succeeded. Pure.
  */
 export const recommendCacheAction = (cacheState: CacheState, flags: string): Recommendation => {
-  const { name, run } = cacheState;
-  const inUse = evaluateActiveCluster(cacheState);
-  if (inUse && findCacheOutage(cacheState)) return recommendForOutage({ ...cacheState, inUse }, flags);
+  const [{ name, run }, situation] = [cacheState, toSituation(cacheState)];
+  const active = findActiveSlot(situation);
+  if (active && findCacheOutage(cacheState)) return recommendForOutage(cacheState, situation, active);
   if (run) return { steps: [buildRunningRestoreStep(name, run)] };
   // A cluster may accept writes for several minutes after its deletion has started.
-  const activeCluster = cacheState.sourceDatastore === undefined ? findCurrentCluster(cacheState) : undefined;
-  if (activeCluster && findClusterView(cacheState, activeCluster)?.status === 'deleting') {
+  if (active?.state === 'deleting') {
     const command = advice`To list the backups: ${gdfCommand('backups', name)}`;
-    return {
-      steps: [{ action: 'check', severity: 'loss', text: adviseOnDeletion(cacheState, activeCluster), command }],
-    };
+    return { steps: [{ action: 'check', severity: 'loss', text: adviseOnDeletion(situation, active), command }] };
   }
   return { steps: withCutoverStep(cacheState, listStepsWithoutOutage(cacheState, flags)) };
 };
 
-const adviseOnDeletion = ({ regions, lastGoodBackup }: CacheState, cluster: Cluster): string =>
-  !lastGoodBackup && regions.every(({ backup }) => !backup || (backup.outcome === 'answered' && !backup.value))
-    ? formatRecreationAdvice(cluster)
-    : formatDeletionAdvice(cluster);
+interface Recommendation {
+  readonly steps: readonly NextStep[];
+  /** Set during an outage. */
+  readonly route?: Route;
+  /** The condition under which to run plain `gdf restore`, if that is the step. */
+  readonly condition?: string | undefined;
+  /** The cutover that the step proposes. */
+  readonly move?: PageMove | undefined;
+}
 
 const withCutoverStep = (cacheState: CacheState, steps: readonly NextStep[]): readonly NextStep[] => {
-  const waiting = findWaitingCluster(cacheState);
-  if (!waiting || !isCacheWritable(cacheState)) return steps;
+  const situation = toSituation(cacheState);
+  const waiting = findWaitingCluster(situation);
+  if (!waiting || !isWritable(situation)) return steps;
   const cutover: NextStep = {
     action: 'decide',
     severity: findOpenKeyLoss(cacheState) ? 'loss' : 'warning',
     text: describeWaitingCluster(waiting),
     summary: 'A restored cluster is waiting for a cutover.',
     // Only in a rollback is the older data known to be wanted. Otherwise, the offer follows the remaining tasks.
-    ...(listCacheTasks(cacheState).length === 0 && {
-      command: offerCutover(cacheState, waiting),
-      alternatives: [...listCutoverCaveats(cacheState, waiting), ...offerDeletion(cacheState, waiting)],
+    ...(listStatusTasks(cacheState).length === 0 && {
+      command: offerCutover(situation, waiting),
+      alternatives: [...listCutoverCaveats(cacheState, waiting.region), ...offerAbandoning(situation, waiting)],
     }),
     // `gdf move` leaves its clusters waiting until all of them are ready. A rollback is not part of a move.
     causes: waiting.isRollback ? [] : ['AwaitRun'],
@@ -89,15 +83,19 @@ const withCutoverStep = (cacheState: CacheState, steps: readonly NextStep[]): re
   return steps.some((step) => isUrgent(step) && !isCritical(step)) ? [...steps, cutover] : [cutover, ...steps];
 };
 
-interface Recommendation {
-  readonly steps: readonly NextStep[];
-  /** Set during an outage. */
-  readonly step?: CacheStep;
-  /** The condition under which a step that loses writes should be taken. */
-  readonly condition?: string;
-  /** The cutover that the step proposes. */
-  readonly move?: PageMove | undefined;
-}
+/** What applications need for a cutover. During an outage, the headline and its notes already say so. */
+export const listCutoverCaveats = (
+  { name, cache, regions, services, layout }: CacheState,
+  to: Region,
+): readonly Advice[] => {
+  const move = { stage: 'offered', from: findActiveRegionName(regions), to, services } as const;
+  return [
+    getServiceWarning(cache, move),
+    getPathWarning(cache, move),
+    layout && getSplitWarning(layout.config, layout.locations, { moves: new Map([[name, to]]) }),
+    mayHaveFixedHost(cache) && newHostWarning,
+  ].flatMap((text) => text || []);
+};
 
 const buildRunningRestoreStep = (name: string, run: RestoreExecution): NextStep => ({
   code: 'AwaitRun',
@@ -108,165 +106,80 @@ const buildRunningRestoreStep = (name: string, run: RestoreExecution): NextStep 
   command: advice`To view it: ${gdfCommand('history', name)}`,
 });
 
-type OutageState = CacheState & { readonly inUse: ClusterInUse };
-
-const recommendForOutage = (cacheState: OutageState, flags: string): Recommendation => {
-  const { name, cache, run, inUse: activeState, stopped: stoppedRun } = cacheState;
-  const inUse = toCluster(cache, activeState);
-  const target = getDefaultRestoreTarget(cacheState, { ...inUse, condition: activeState.condition });
-  const outage = buildOutage(cacheState, target);
-  const step = getNextCacheStep(outage);
-  const isUnreachable = activeState.condition === 'unseen';
-  const facts = {
-    cache,
-    inUse,
-    target,
-    errorCode: activeState.refusal,
-    stoppedIn: stoppedRun?.region,
-    isClientRegionUnreachable: isUnreachable,
-  };
-  const to = (step === 'ResumeRestore' && stoppedRun?.region) || target.region;
-  const move = { stage: 'offered', from: inUse.region, to } as const;
-  const canRestoreInPlace =
-    step === 'Restore' && !hasDeclaredPath(cache, move) && !isUnreachable && cache.restore[move.from] !== undefined;
-  const alternatives = [
-    isDeleted(outage.used) && !run && formatReplacedClusterHint(cacheState, inUse),
-    canRestoreInPlace &&
-      advice`${formatUnreachableTargetAdvice(move)} To check: ${gdfCommand('restore', name, { region: move.from, dryRun: true })}`,
-    step === 'CompareClusters' &&
-      outage.target?.isConfigured &&
-      advice`If ${target.id} is not responding either, see how to replace it: ${gdfCommand('restore', name, { region: target.region, dryRun: true })}`,
-    step === 'AwaitRun' && listLateRestoreAlternatives(cacheState),
-  ].flatMap((text) => text || []);
-  const nextStep: NextStep = {
-    code: step,
-    action: stepActions[step],
-    severity: 'outage',
-    text: describeCacheStep(step, facts),
-    command: describeCommand(step, { state: cacheState, target }, flags),
-    alternatives,
-    ...(step === 'ChooseBackup' && { text: adviseOnDeletion(cacheState, inUse) }),
-    ...(step === 'CompareClusters' && adviseOnWaitingTarget(cacheState, facts)),
-  };
-  return {
-    step,
-    condition: formatOutageCondition(facts),
-    steps: [nextStep],
-    move: cutoverSteps.includes(step) ? move : undefined,
-  };
-};
-
-/** A cluster that has just been restored from the latest backup needs no comparison. */
-const adviseOnWaitingTarget = (cacheState: CacheState, facts: StepFacts): Partial<NextStep> | undefined => {
-  const waiting = findWaitingCluster(cacheState);
-  if (!waiting || !isSameCluster(facts.target, waiting)) return undefined;
-  if (!isLatestRestore(valueOrUndefined(waiting.view), cacheState.lastGoodBackup?.backup)) return undefined;
-  return {
-    action: 'decide',
-    text: `${formatOutageCondition(facts)}, finish the restore.`,
-    command: offerCutover(cacheState, waiting),
-    alternatives: [describeWaitingCluster(waiting)],
-  };
-};
-
-const stepActions: Readonly<Record<CacheStep, Action>> = {
-  EndRefusal: 'fix',
-  AwaitRun: 'wait',
-  AwaitCluster: 'wait',
-  ChooseBackup: 'check',
-  RestoreInPlace: 'decide',
-  ReadRefuge: 'fix',
-  ResumeRestore: 'resume',
-  CompareClusters: 'check',
-  ConfigureRestore: 'fix',
-  ClearRefuge: 'fix',
-  CorrectFindings: 'fix',
-  Restore: 'restore',
-};
-
-/** Returns the command for a step, with a short introduction. */
-const describeCommand = (
-  step: CacheStep,
-  { state, target }: { readonly state: OutageState; readonly target: DescribedCluster },
-  flags: string,
-): Advice | undefined => {
-  const { name, cache, inUse, run, stopped: stoppedRun } = state;
-  const formatCommand = (verb: string): Advice => gdfCommand(verb, name);
-  const formatRestore = (options = {}): Advice => gdfCommand('restore', name, options);
-  const { region, id, view } = target;
-  const acceptsIsolation =
-    stoppedRun?.asked.accept && entersIsolatedNetwork(cache, { from: inUse.region, to: stoppedRun.region });
-  switch (step) {
-    case 'AwaitRun':
-      return advice`${run ? formatRunningRestore(run) : ''} To view it: ${formatCommand('history')}`;
-    case 'ChooseBackup':
-      return advice`To list the backups: ${formatCommand('backups')}`;
-    case 'RestoreInPlace':
-      return advice`For the steps: ${formatRestore({ region: inUse.region, dryRun: true })}`;
-    case 'ReadRefuge':
-      return toStepAdvice(buildRetryStep(state, flags));
-    // Repeating the same request resumes a restore. A different request might restore a different backup.
-    case 'ResumeRestore':
-      return stoppedRun
-        ? advice`It was stopped manually. To resume${acceptsIsolation ? ` ${acceptCaveat}` : ''}: ${formatRestore({ region: stoppedRun.region, ...stoppedRun.asked })}`
-        : advice`ElastiCache is creating its cluster, but no run was found. To resume: ${formatRestore(getResumeOptions(valueOrUndefined(view)))}`;
-    case 'CompareClusters':
-      return advice`To check: ${formatRestore({ existing: true, region, clusterId: getIdIfAmbiguous(cache, target), dryRun: true })}`;
-    case 'ConfigureRestore':
-    case 'CorrectFindings':
-      return advice`For details: ${formatCommand('ready')}`;
-    case 'ClearRefuge':
-      return advice`${formatBlockingCluster(id, valueOrUndefined(view)?.status)} For next steps: ${formatRestore({ region, dryRun: true })}`;
-    case 'Restore':
-      return advice`To restore: ${formatRestore()}`;
-    default:
-      return undefined;
-  }
-};
-
-/** The steps whose command may move clients to the other Region. */
-const cutoverSteps: readonly CacheStep[] = [
-  'ResumeRestore',
-  'CompareClusters',
-  'ClearRefuge',
-  'CorrectFindings',
-  'Restore',
-];
-
-const buildOutage = (
-  { cache, regions, run, stopped: stoppedRun, inUse }: OutageState,
-  target: DescribedCluster,
-): CacheOutage => {
-  const [targetState] = regions
-    .filter(({ region }) => region === target.region)
-    .map((item) => describeRestoreTarget({ ...item, cluster: target.view }));
-  return {
-    condition: inUse.condition,
-    isRestoring: run !== undefined,
-    isStopped: shouldResumeRestore(stoppedRun, {
-      published: inUse.region,
-      target: { region: target.region, status: targetState?.status },
-    }),
-    used: regions.find(({ region }) => region === inUse.region)?.cluster,
-    isReplaceable: cache.restore[inUse.region] !== undefined,
-    isTargetIsolated: entersIsolatedNetwork(cache, { from: inUse.region, to: target.region }),
-    target: targetState,
-  };
-};
-
-const describeRestoreTarget = ({ cluster, published, backup, notes }: CacheRegion): CacheOutage['target'] => {
-  // If the parameter could not be read, clients may already have moved to this Region.
-  if (cluster.outcome !== 'answered' || published.outcome !== 'answered') return undefined;
-  if (!cluster.value && backup && backup.outcome !== 'answered') return undefined;
-  const isBlocked = !valueOrUndefined(backup) || listPersistentBlockers(valueOrUndefined(notes)?.check).length > 0;
-  return { status: cluster.value?.status, isConfigured: backup !== undefined, hasRestoreBlockers: isBlocked };
-};
-
-const listLateRestoreAlternatives = (cacheState: CacheState): readonly Advice[] => {
-  const { name, regions, layout } = cacheState;
-  const restore = { ...cacheState, unreachableRegion: regions.find(isRegionUnreachable)?.region };
-  const to = findAlternativeRegion(restore);
+const recommendForOutage = ({ layout }: CacheState, situation: Situation, active: Slot): Recommendation => {
+  const { name, run } = situation;
+  const { route, action, summary, facts, offers } = adviseOnOutage(situation);
+  const step = getLeadStep(route);
+  const [first, ...others] = offers
+    .flatMap((offer) => offer.terminal ?? formatOffer(offer))
+    .filter((line) => line !== false);
+  const progress =
+    step.kind === 'awaitRun' && run && advice`${formatRunningRestore(run)} To view it: ${gdfCommand('history', name)}`;
+  const otherRegion = findAlternativeRestore(situation)?.to.region;
   const splitWarning =
-    layout && to && getSplitWarning(layout.config, layout.locations, { moves: new Map([[name, to]]), outage: 'cache' });
-  return [...adviseOnLateRestore(restore), ...(splitWarning ? [splitWarning] : [])];
+    layout &&
+    otherRegion &&
+    getSplitWarning(layout.config, layout.locations, { moves: new Map([[name, otherRegion]]), outage: 'cache' });
+  // A command that has a prerequisite follows its explanation.
+  const isNext = offers.find(({ terminal }) => terminal !== false)?.condition !== 'once' || step.kind === 'delete';
+  const alternatives = [
+    isDeleted(active) && !run && formatReplacedClusterHint(situation, active),
+    ...facts,
+    !isNext && first,
+    ...others,
+    splitWarning,
+  ];
+  const isPlain =
+    step.kind === 'restore' && isDefaultRestore(situation, step) && getSlot(situation, step.to).state !== 'creating';
+  const to =
+    offers.some((offer) => 'input' in offer) &&
+    !route.obstacles.some(({ code }) => code === 'IdActive' || code === 'WasDeleted') &&
+    getTargetRegion(route);
+  return {
+    route,
+    condition: isPlain ? formatOutageCondition(situation) : undefined,
+    steps: [
+      {
+        code: step.kind === 'awaitRun' ? 'AwaitRun' : step.kind,
+        action:
+          step.kind === 'restore' && getSlot(situation, step.to).state === 'creating'
+            ? 'resume'
+            : stepActions[step.kind],
+        severity: 'outage',
+        text: action,
+        summary,
+        command: progress || (isNext ? first : undefined),
+        alternatives: alternatives.flatMap((text) => text || []),
+      },
+    ],
+    move: to ? { stage: 'offered', from: active.region, to } : undefined,
+  };
+};
+
+const formatOffer = (offer: Offer): Advice =>
+  advice`${offer.label}: ${'input' in offer ? toGdfCommand(offer) : offer.command}`;
+
+const stepActions: Readonly<Record<Route['target']['kind'], NextStep['action']>> = {
+  restore: 'restore',
+  resume: 'resume',
+  cutOver: 'decide',
+  connect: 'decide',
+  delete: 'decide',
+  load: 'decide',
+  preview: 'check',
+  chooseBackup: 'check',
+  recreate: 'check',
+  awaitCluster: 'wait',
+  awaitRun: 'wait',
+  awaitCompanions: 'wait',
+  awaitRegion: 'fix',
+  fixFindings: 'fix',
+  endRefusal: 'fix',
+  repair: 'fix',
+  configure: 'deploy',
+  changeId: 'deploy',
+  deploySpare: 'deploy',
+  move: 'fail back',
+  test: 'test',
+  cleanUp: 'clean up',
 };

@@ -1,4 +1,5 @@
 import { explainCacheProblem } from '../../../functions/backups/advice/messages.ts';
+import { listTaskCaveats } from '../../../functions/backups/situation/remaining.ts';
 import { mayHaveFixedHost } from '../../../functions/contract/fixed-host.ts';
 import { getAlertName } from '../../../functions/problems/problem.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
@@ -11,8 +12,8 @@ import { buildUnreadNote, listBackgroundReadNotes, toGroupCode, toUnreachableCod
 import type { StatusReport } from '../status/report.ts';
 import { buildStatusReport } from '../status/report.ts';
 import { evaluateCacheClients, findCacheOutage, listCacheDifferences } from './cache-clients.ts';
-import { recommendCacheAction } from './cache-recommendation.ts';
-import { listCacheTasks, listTaskCaveats } from './cache-tasks.ts';
+import { listCutoverCaveats, recommendCacheAction } from './cache-recommendation.ts';
+import { listStatusTasks, toSituation } from './cache-situation.ts';
 import { listWritesNotes } from './cache-writes.ts';
 import { hasOngoingWrites, listOldClusterNotes } from './old-clusters.ts';
 import type { CacheRegion, CacheState } from './read-cache.ts';
@@ -36,14 +37,14 @@ export const buildCacheReport = (cacheState: CacheState, options: PrintOptions):
     ...regions.flatMap((source) => listRegionNotes(source, cacheState)),
     ...listGeneralCacheNotes(cacheState),
   ];
-  const tasks = listCacheTasks(cacheState);
+  const tasks = listStatusTasks(cacheState);
   const findings = {
     ...evaluateCacheClients(cacheState),
     move,
     notes,
     steps,
     tasks,
-    taskCaveats: listTaskCaveats(cacheState, tasks),
+    taskCaveats: listTaskCaveats(toSituation(cacheState), tasks, (to) => listCutoverCaveats(cacheState, to)),
   };
   return buildStatusReport(findings, { ...cacheState, inUse: findActiveRegionName(regions) }, options);
 };

@@ -1,4 +1,3 @@
-import { type DescribedCluster, isClusterIdFree } from '../../../functions/backups/advice/restore-targets.ts';
 import { describePassedTest } from '../../../functions/backups/checks/findings.ts';
 import { getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
 import type { KeyLoss } from '../../../functions/contract/lineage.ts';
@@ -24,6 +23,7 @@ import {
 import { buildCacheReport, listGeneralCacheNotes } from './cache-report.ts';
 import { listWritesNotes } from './cache-writes.ts';
 import { hasOverdueWrites, listWrittenClusters } from './old-clusters.ts';
+import type { DescribedCluster } from './read-cache.ts';
 import { type CacheRegion, type CacheState, isParameterEdited } from './read-cache.ts';
 
 /** Formats a cache's status: write availability, recommended actions, and one line per Region. Pure. */
@@ -85,7 +85,7 @@ const toRow = (source: CacheRegion, { cache, now }: CacheState): readonly Piece[
 
 const formatClusterPairCell = (clusterPair: readonly DescribedCluster[]): Piece => {
   if (clusterPair.some(({ view }) => view.outcome !== 'answered')) return { text: 'not read', style: 'warn' };
-  const existingClusters = clusterPair.filter((item) => !isClusterIdFree(item));
+  const existingClusters = clusterPair.filter(({ view }) => valueOrUndefined(view));
   return existingClusters.map(({ id, view }) => `${id} ${valueOrUndefined(view)?.status}`).join(', ') || 'none';
 };
 

@@ -3,15 +3,17 @@ import { singleAttemptTopology } from '../../../functions/aws/topology.ts';
 import { writeHistory } from '../../../functions/aws/write-metrics.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { readOldCluster } from '../../../functions/backups/io/old-clusters.ts';
-import type { OldCluster } from '../../../functions/backups/old-clusters/advice.ts';
 import { isOldCluster } from '../../../functions/backups/old-clusters/writes.ts';
+import type { OldCluster } from '../../../functions/backups/situation/old-cluster.ts';
+import { isInactive } from '../../../functions/backups/situation/slots.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
 import { getAdapter } from '../../aws/shared.ts';
 import { readRecentWrites, type WritesNote } from '../status/recent-writes.ts';
 import { findCacheOutage } from './cache-clients.ts';
-import { findClusterView, findCurrentCluster, findLastKeyCount, listObservedClusters } from './cache-clusters.ts';
+import { findClusterView, findCurrentCluster } from './cache-clusters.ts';
+import { toSituation } from './cache-situation.ts';
 import { describeOngoingWrites } from './old-clusters.ts';
 import type { CacheState } from './read-cache.ts';
 
@@ -51,19 +53,11 @@ const readWritesDuringOutage = async (
 /** A Region that has not copied the parameter yet still checks its own cluster, and the verdict says so. */
 const listOldClusters = (cacheState: CacheState, current: Cluster): readonly Cluster[] => {
   const { cache, regions } = cacheState;
-  return regions
-    .filter((source) => isSameCluster(findCurrentCluster({ cache, regions: [source] }), current))
-    .flatMap((source) =>
-      listObservedClusters({ cache, regions: [source] }).filter((cluster) => {
-        const status = valueOrUndefined(cluster.view)?.status;
-        if (status === undefined || ['creating', 'deleting'].includes(status)) return false;
-        const hasHadClients = findLastKeyCount(cacheState, cluster) !== undefined;
-        const isAwaitingCutover = valueOrUndefined(source.notes)?.unpublished?.get(cluster.id) !== undefined;
-        return (
-          !isSameCluster(current, cluster) && isOldCluster(cache, { ...cluster, hasHadClients, isAwaitingCutover })
-        );
-      }),
-    );
+  const hasFollowed = ({ region }: Cluster): boolean =>
+    isSameCluster(findCurrentCluster({ cache, regions: regions.filter((each) => each.region === region) }), current);
+  return toSituation(cacheState).slots.filter(
+    (slot) => hasFollowed(slot) && isInactive(slot) && isOldCluster(cache, slot, slot.history),
+  );
 };
 
 /** Does not give a slow Region extra time. */

@@ -1,10 +1,10 @@
+import type { ClientWrites } from '../../../functions/backups/old-clusters/writes.ts';
+import type { OldCluster } from '../../../functions/backups/situation/old-cluster.ts';
 import {
   adviseOnOldCluster,
   describeClientWrites,
-  type OldCluster,
   strayWritesWarning,
-} from '../../../functions/backups/old-clusters/advice.ts';
-import type { ClientWrites } from '../../../functions/backups/old-clusters/writes.ts';
+} from '../../../functions/backups/situation/old-cluster.ts';
 import { advice, print } from '../../../functions/contract/advice.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import type { RestoreFinding } from '../../../functions/contract/restore-checks.ts';

@@ -3,8 +3,6 @@ import { monitoring } from '../../../functions/aws/monitoring.ts';
 import { parameters } from '../../../functions/aws/parameters.ts';
 import { restores } from '../../../functions/aws/restores.ts';
 import type { ClusterView, RestoreExecution, Restores } from '../../../functions/backup-ports.ts';
-import { discardIfSuperseded } from '../../../functions/backups/advice/next-step.ts';
-import { chooseRestoreTarget, type DescribedCluster } from '../../../functions/backups/advice/restore-targets.ts';
 import type { LocalCache } from '../../../functions/backups/cache-entry.ts';
 import { getBackedUpEntry } from '../../../functions/backups/cache-entry.ts';
 import type { StoredBackup } from '../../../functions/backups/choose-backup.ts';
@@ -24,8 +22,8 @@ import {
 import { isCacheUntested } from '../../../functions/backups/io/restore-test-record.ts';
 import { memoiseRestoreLists, readRunningOrStoppedRestore } from '../../../functions/backups/io/runs.ts';
 import { readReportedSpares } from '../../../functions/backups/io/spares.ts';
-import type { OldCluster } from '../../../functions/backups/old-clusters/advice.ts';
-import { getLastKeyCount } from '../../../functions/backups/watch/cluster-record.ts';
+import type { OldCluster } from '../../../functions/backups/situation/old-cluster.ts';
+import { discardIfSuperseded } from '../../../functions/backups/situation/situation.ts';
 import {
   type Cluster,
   findBackedUpDatastore,
@@ -36,7 +34,7 @@ import type { Config } from '../../../functions/contract/config.ts';
 import { type Deployment, deploymentNames } from '../../../functions/contract/deployment.ts';
 import type { ActiveAlert, Outage } from '../../../functions/contract/journal.ts';
 import { getKindTraits } from '../../../functions/contract/kinds.ts';
-import type { KeyLoss, RestoredCluster } from '../../../functions/contract/lineage.ts';
+import type { ClusterRecord, KeyLoss } from '../../../functions/contract/lineage.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
 import type { Region } from '../../../functions/contract/region.ts';
@@ -73,10 +71,8 @@ interface JournalRecords {
   readonly check: RestoreCheck | undefined;
   /** The key losses in `CacheRegion.cluster` that have been paged. */
   readonly losses?: readonly KeyLoss[];
-  /** The key count of each cluster at its last successful health check, by cluster ID. */
-  readonly lastKeyCounts?: ReadonlyMap<string, number | undefined>;
-  /** The restored clusters that clients have not been moved to, by cluster ID. */
-  readonly unpublished?: ReadonlyMap<string, RestoredCluster | undefined>;
+  /** The record of each of the Region's clusters, by cluster ID. */
+  readonly clusters?: ReadonlyMap<string, ClusterRecord>;
   /** The spares that the other Region has reported. */
   readonly spares?: readonly Cluster[];
   /** The differences that `WatchCaches` has detected. */
@@ -86,10 +82,15 @@ interface JournalRecords {
   readonly confirmed?: PublishedEndpoint | undefined;
 }
 
+/** A cluster and its description from ElastiCache. */
+export interface DescribedCluster extends Cluster {
+  readonly view: CallResult<ClusterView | undefined>;
+}
+
 /** The state of a cache listed under `backups`, as read from one Region. Each read can fail independently. */
 export interface CacheRegion {
   readonly region: Region;
-  /** With a spare, this is the active cluster, or otherwise the cluster that a restore in this Region would use. */
+  /** With a spare, this is the active cluster, or otherwise a free ID if there is one. */
   readonly cluster: CallResult<ClusterView | undefined>;
   /** Both clusters, if the Region has a spare. */
   readonly both?: readonly DescribedCluster[];
@@ -99,6 +100,7 @@ export interface CacheRegion {
   readonly watchAlarm?: AlarmView['state'] | 'unread' | undefined;
   /** The latest complete backup. Absent if the Region is not configured for restores. */
   readonly backup?: CallResult<Manifest | undefined>;
+  readonly backups?: CallResult<readonly StoredBackup[]>;
 }
 
 export interface CacheState {
@@ -126,6 +128,8 @@ export interface CacheState {
   readonly oldClusters?: readonly OldCluster[];
   /** How the groups differ in the Region that `lastGoodBackup` is not from. `withGroupFindings` reads this. */
   readonly groupFindings?: readonly RestoreFinding[];
+  /** The caches that keep this one from failing back. `withCompanions` reads this. */
+  readonly blockedCompanions?: readonly string[];
   readonly now: Date;
   /** The records from which `services` and `layout` are derived. */
   readonly serviceListings?: readonly RegionServices[];
@@ -206,10 +210,14 @@ export const readCache = async (
     const { id, view } =
       observedClusters.find((candidate) =>
         isSameCluster(activeEndpoint && getPublishedCluster(cache, activeEndpoint), candidate),
-      ) ?? chooseRestoreTarget(observedClusters);
+      ) ?? observedClusters.reduce((first, spare) => (valueOrUndefined(first.view) ? spare : first));
     return {
       ...regionState,
       cluster: view,
+      backups:
+        backups.outcome === 'answered'
+          ? { ...backups, value: markAbandonedClusterBackups(backups.value, activeEndpoint) }
+          : backups,
       ...(observedClusters.length > 1 && { both: observedClusters }),
       notes:
         notes.outcome === 'answered'
@@ -338,8 +346,6 @@ const readJournalRecords = async (
     ),
   ]);
   const losses = new Map(records.map(([id, record]) => [id, record.losses ?? []]));
-  const lastKeyCounts = new Map(records.map(([id, record]) => [id, getLastKeyCount(record)]));
-  const unpublished = new Map(records.map(([id, { restored }]) => [id, restored?.usedAt ? undefined : restored]));
   const differences = (reconcileState?.standing ?? []).flatMap(({ reason, firstSeenAt }) =>
     firstSeenAt ? reason : [],
   );
@@ -351,8 +357,7 @@ const readJournalRecords = async (
         tests,
         check,
         losses,
-        lastKeyCounts,
-        unpublished,
+        clusters: new Map(records),
         differences,
         alerts: reconcileState?.standing,
         spares,

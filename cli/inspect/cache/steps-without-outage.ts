@@ -1,13 +1,12 @@
 import { explainCacheProblem } from '../../../functions/backups/advice/messages.ts';
-import { isClusterIdFree } from '../../../functions/backups/advice/restore-targets.ts';
-import {
-  buildRollbackRequest,
-  canRecoverKeys,
-  describeRollbackBackup,
-} from '../../../functions/backups/advice/rollback.ts';
-import { isSameCluster, isUsableStatus } from '../../../functions/backups/clusters.ts';
+import { isUsableStatus } from '../../../functions/backups/clusters.ts';
+import { toTestCommand } from '../../../functions/backups/situation/commands.ts';
+import { describeRollbackBackup, findRollbackRequest } from '../../../functions/backups/situation/key-loss.ts';
+import { plan, planProof } from '../../../functions/backups/situation/plan.ts';
+import { findActiveSlot, listSlots } from '../../../functions/backups/situation/situation.ts';
 import type { Advice, Severity } from '../../../functions/contract/advice.ts';
 import { advice, gdf } from '../../../functions/contract/advice.ts';
+import { getRecoveryRegion } from '../../../functions/contract/backup-clusters.ts';
 import type { KeyLoss } from '../../../functions/contract/lineage.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { gdfCommand, toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
@@ -30,9 +29,8 @@ import {
   isCacheWritable,
   listCacheDifferences,
 } from './cache-clients.ts';
-import { findCurrentCluster, listObservedClusters, withUsableSpares } from './cache-clusters.ts';
 import { evaluateCacheReadiness, isBackupOfAnotherCluster, lacksOnlyBackup } from './cache-readiness.ts';
-import { listCacheTasks } from './cache-tasks.ts';
+import { listStatusTasks, toSituation } from './cache-situation.ts';
 import { hasOngoingWrites, listOldClusterSteps } from './old-clusters.ts';
 import type { CacheState } from './read-cache.ts';
 import {
@@ -43,7 +41,6 @@ import {
   listCacheReads,
   listUnreadableRegions,
 } from './read-cache.ts';
-import { findWaitingCluster } from './waiting-cluster.ts';
 
 /** The next steps for a cache that has no outage and no running restore. Every function in this file is pure. */
 
@@ -71,7 +68,7 @@ const listActiveClusterSteps = (cacheState: CacheState, flags: string): readonly
 };
 
 /** The step after a failed read. A longer timeout does not help against a denial or a missing stack. */
-export const buildRetryStep = ({ name, regions }: CacheState, flags: string): NextStep => {
+const buildRetryStep = ({ name, regions }: CacheState, flags: string): NextStep => {
   const undeployed = regions.flatMap(({ region, notes }) => (isStackMissing(notes) ? region : []));
   if (undeployed.length > 0)
     return {
@@ -111,9 +108,7 @@ const buildKeyLossStep = (cacheState: StateWithBackup, { at }: KeyLoss): NextSte
 
 /** A load leaves no record, so only the count shows that it has happened. A datastore's copy has no count. */
 const formatKeyCounts = (cacheState: StateWithBackup): string => {
-  const inUse = findCurrentCluster(cacheState);
-  const notes = valueOrUndefined(cacheState.regions.find(({ region }) => region === inUse?.region)?.notes);
-  const count = inUse && notes?.lastKeyCounts?.get(inUse.id);
+  const count = findActiveSlot(toSituation(cacheState))?.history?.lastKeyCount;
   if (count === undefined) return '';
   const { keys } = cacheState.lastGoodBackup;
   return ` The last health check counted ${pluralise(count, 'key')}${keys === undefined ? '' : `, and the backup has ${formatNumber(keys)}`}.`;
@@ -121,23 +116,17 @@ const formatKeyCounts = (cacheState: StateWithBackup): string => {
 
 /** The command names no backup, because it defaults to the same one, and several caches can then share the line. */
 const listLoadAdvice = (cacheState: CacheState): readonly Advice[] => {
-  const { name, sourceDatastore, lastGoodBackup } = cacheState;
+  const { name, sourceDatastore } = cacheState;
   const isUnavailable = evaluateActiveCluster(cacheState)?.isAvailable === false;
-  if (!lastGoodBackup || !canRecoverKeys(lastGoodBackup) || isUnavailable) return [];
+  if (plan(toSituation(cacheState), 'recoverKeys').length === 0 || isUnavailable) return [];
   // The state of a datastore's copy does not show whether the datastore is down.
   const condition = sourceDatastore === undefined ? [] : [`A load works only while ${sourceDatastore} accepts writes.`];
   return [formatLoadOffer(name), ...condition, ...loadCaveats];
 };
 
-const listRollbackAdvice = (cacheState: StateWithBackup): readonly Advice[] => {
-  const { name, lastGoodBackup } = cacheState;
-  const inUse = findCurrentCluster(cacheState);
-  // Only a datastore's copy has a key loss but no parameter. No run can roll back a datastore.
-  if (!inUse || !canRecoverKeys(lastGoodBackup)) return [];
-  if (findWaitingCluster(cacheState)?.backup === lastGoodBackup.backup) return [];
-  const freeIds = listObservedClusters(cacheState).filter(isClusterIdFree);
-  const request = buildRollbackRequest(lastGoodBackup, { name, cache: withUsableSpares(cacheState), inUse, freeIds });
-  return [advice`${request.label}: ${toGdfCommand(request)}`];
+const listRollbackAdvice = (cacheState: CacheState): readonly Advice[] => {
+  const request = findRollbackRequest(toSituation(cacheState));
+  return request ? [advice`${request.label}: ${toGdfCommand(request)}`] : [];
 };
 
 /** Any outage of a Region causes these two problems, and each has a note. */
@@ -212,9 +201,7 @@ const adviseOnBackups = (cacheState: CacheState): NextStep | undefined => {
   const readiness = evaluateCacheReadiness(cacheState);
   const occupied = readiness.find(({ findings }) => findings.some(({ subject }) => subject === 'cluster'));
   if (occupied) {
-    const isFreeing = listObservedClusters(cacheState).some(
-      ({ region, view }) => region === occupied.region && valueOrUndefined(view)?.status === 'deleting',
-    );
+    const isFreeing = listSlots(toSituation(cacheState), occupied.region).some(({ state }) => state === 'deleting');
     if (isFreeing)
       return {
         action: 'wait',
@@ -236,29 +223,28 @@ const adviseOnBackups = (cacheState: CacheState): NextStep | undefined => {
 };
 
 const isListedForCleanup = (cacheState: CacheState, region: string): boolean =>
-  listCacheTasks(cacheState).some(
+  listStatusTasks(cacheState).some(
     (task) => 'clusters' in task && task.clusters.some((cluster) => cluster.region === region),
   );
 
 /** Only the recovery Region counts, as in a default restore test. `gdf ready` also lists the home Region. */
 const adviseOnTests = (cacheState: CacheState): NextStep | undefined => {
   const { name, cache } = cacheState;
-  if (hasOngoingWrites(cacheState) || listCacheTasks(cacheState).length > 0) return undefined;
+  if (hasOngoingWrites(cacheState) || listStatusTasks(cacheState).length > 0) return undefined;
   const readiness = evaluateCacheReadiness(cacheState).filter(({ region }) => region !== cache.home);
-  const inUse = findCurrentCluster(cacheState);
-  const regions = readiness.flatMap(({ region, findings }) =>
-    findings.some(({ subject }) => subject === 'test') ? region : [],
-  );
-  const unused = listObservedClusters(cacheState).find(
-    (cluster) => regions.includes(cluster.region) && valueOrUndefined(cluster.view) && !isSameCluster(inUse, cluster),
-  );
-  if (valueOrUndefined(unused?.view)?.status === 'deleting') return undefined;
-  if (unused)
-    return buildReadyStep(name, 'reminder', `Another cluster in ${unused.region} blocks restore tests there.`);
+  if (!readiness.some(({ findings }) => findings.some(({ subject }) => subject === 'test'))) return undefined;
+  const [step] = planProof(toSituation(cacheState))?.steps ?? [];
+  if (step?.kind === 'awaitCluster') return undefined;
+  if (step?.kind !== 'test')
+    return buildReadyStep(
+      name,
+      'reminder',
+      `Another cluster in ${getRecoveryRegion(cache)} blocks restore tests there.`,
+    );
   if (!readiness.some(({ findings }) => findings.some(({ reason }) => reason === 'RestoreUntested'))) return undefined;
   return {
     action: 'test',
     severity: 'reminder',
-    text: advice`When convenient, test a restore: ${gdfCommand('restore', name, { test: true })}`,
+    text: advice`When convenient, test a restore: ${toTestCommand(name)}`,
   };
 };

@@ -1,8 +1,8 @@
 import type { Outage } from '../../../functions/contract/journal.ts';
-import type { RemainingTasks } from '../../../functions/contract/recovery.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { describeGameDayPause } from '../../../functions/paging/lead/game-day.ts';
-import { listRemaining, standbyFaults } from '../../../functions/recovery/remaining.ts';
+import type { DatastoreFacts } from '../../../functions/recovery/remaining.ts';
+import { canSwitchOver, listRemaining, standbyFaults } from '../../../functions/recovery/remaining.ts';
 import { withTimeoutCause } from '../../../functions/shared/cache-timeout.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { isSameEpoch } from '../../../functions/shared/epoch.ts';
@@ -42,17 +42,21 @@ export const buildDatastoreReport = (status: Status, options: PrintOptions): Sta
       ),
     ],
     steps: [findNextStep(status, options) ?? []].flat(),
-    tasks: listDatastoreTasks(status),
+    tasks: listRemaining(toRecoveryFacts(status)),
   };
   const inUse = getHighestPublished(regions)?.primaryRegion;
   return buildStatusReport(findings, { ...status, cache, inUse, canSwitchOver: true }, options);
 };
 
-const listDatastoreTasks = (status: Status): RemainingTasks => {
+/** Whether a datastore's primary is in a Region, or a switchover could take it there. */
+export const canFailBack = (status: Status, to: Region): boolean =>
+  getHighestPublished(status.regions)?.primaryRegion === to || canSwitchOver(toRecoveryFacts(status), to);
+
+const toRecoveryFacts = (status: Status): DatastoreFacts => {
   const { regions, availability, gameDay, readAt: now } = status;
   const journals = new Map(regions.map(({ region, incident }) => [region, valueOrUndefined(incident)]));
   const failing = regions.filter((each) => standbyFaults.some((fault) => hasDetected(each, fault)));
-  return listRemaining({
+  return {
     ...status,
     parameter: getHighestPublished(regions),
     groups: new Map(regions.map(({ region, group }) => [region, group])),
@@ -64,7 +68,7 @@ const listDatastoreTasks = (status: Status): RemainingTasks => {
     ],
     isSettled: availability.state === 'served' && !gameDay,
     now,
-  });
+  };
 };
 
 /** The notes that have no cell or row in the detailed view, which prints them below its headline. */

@@ -255,7 +255,7 @@ const formatDeletionLines = (findings: readonly Finding[], session: PrintSession
       : [];
   return [
     ...formatCommandList(
-      'To delete those clusters once they are idle, run:',
+      'To check whether those clusters can be deleted, run:',
       mergeCleanupCommands(deletions.filter(({ kind }) => kind === 'gdf')),
     ),
     ...formatCommandList(

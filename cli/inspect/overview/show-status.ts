@@ -15,6 +15,7 @@ import { formatDatastoreStatus } from '../datastore/status-lines.ts';
 import { readPagerFailures, selectPagerFailures, toPagerJson } from '../readiness/pager-topic.ts';
 import { hasSplitIncident, hasStrandedIncident } from '../services/service-layout.ts';
 import { areAllServicesCurrent, toServicesJson } from '../services/service-status.ts';
+import { withCompanions } from './companions.ts';
 import type { OverviewData } from './frame.ts';
 import { formatStatusOverview } from './status-overview.ts';
 
@@ -38,7 +39,7 @@ export const showStatus = async (
       ...item,
       pagerFailures: selectPagerFailures(pagerFailures, item.datastore),
     }));
-    const cacheStates = cacheReads.map((item) => ({
+    const cacheStates = (await withCompanions(session, { datastores: statuses, caches: cacheReads })).map((item) => ({
       ...item,
       pagerFailures: selectPagerFailures(pagerFailures, item.cache),
     }));

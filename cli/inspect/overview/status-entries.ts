@@ -71,7 +71,7 @@ const findApprovalDeadline = ({ regions, readAt: now }: Status, step: Step): num
 export const buildCacheStatusEntry = (cacheState: CacheState, options: PrintOptions): StatusEntry => {
   const { name, sourceDatastore, regions, services, now } = cacheState;
   const report = buildCacheReport(cacheState, options);
-  const { step, condition } = recommendCacheAction(cacheState, options.flags);
+  const { condition } = recommendCacheAction(cacheState, options.flags);
   const outage = findCacheOutage(cacheState);
   const clientCells =
     sourceDatastore === undefined
@@ -93,6 +93,6 @@ export const buildCacheStatusEntry = (cacheState: CacheState, options: PrintOpti
       SERVICES: formatServicesCell(services, hasStrandedIncident(cacheState)),
     },
     isEligibleForAll: outage !== undefined,
-    condition: step === 'Restore' ? condition : undefined,
+    condition,
   };
 };

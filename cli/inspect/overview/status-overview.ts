@@ -1,5 +1,7 @@
+import type { Config } from '../../../functions/contract/config.ts';
 import { nothingToDo } from '../../../functions/paging/lead/headline.ts';
 import { describeRemainingTasks } from '../../../functions/paging/lead/remaining-tasks.ts';
+import { isFailbackPremature } from '../../../functions/recovery/remaining.ts';
 import { formatTime } from '../../../functions/shared/time.ts';
 import { pluralise } from '../../../report/format.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
@@ -21,9 +23,12 @@ import { buildCacheStatusEntry, buildDatastoreStatusEntry, statusTitles } from '
  * Formats `gdf status` for several datastores and caches: one row each, then each cause once with the worst first, and
  * then the next commands. Pure.
  */
-export const formatStatusOverview = (overview: OverviewData, options: PrintOptions): readonly Line[] => {
+export const formatStatusOverview = (
+  overview: OverviewData,
+  options: PrintOptions & { readonly config: Config },
+): readonly Line[] => {
   const unreachableRegions = listUnreachableRegions(overview);
-  const entries = withChosenSteps([
+  const entries = withChosenSteps(options.config, [
     ...overview.datastores.map((status) => buildDatastoreStatusEntry(status, options)),
     ...overview.caches.map((cacheState) => buildCacheStatusEntry(cacheState, options)),
   ]);
@@ -63,14 +68,16 @@ const formatTaskLines = (entries: readonly StatusEntry[], options: PrintOptions)
 ];
 
 /** Keeps each row's first step, and any critical ones. Reminders wait until no row has an urgent step or a task. */
-const withChosenSteps = (entries: readonly StatusEntry[]): readonly StatusEntry[] => {
+const withChosenSteps = (config: Config, entries: readonly StatusEntry[]): readonly StatusEntry[] => {
   const allSteps = entries.flatMap(({ steps }) => steps);
   const isCalm = !allSteps.some(isUrgent);
-  const hasTasks = entries.some(({ tasks }) => tasks.length > 0);
+  const allTasks = entries.flatMap(({ tasks }) => tasks);
+  const hasTasks = allTasks.length > 0;
   // The cooldown is shown beside the tasks, because it holds back the next automatic failover.
   const isDue = (step: NextStep): boolean => isUrgent(step) || (isCalm && (!hasTasks || step.code === 'EndCooldown'));
   return entries.map((entry) => ({
     ...entry,
+    tasks: entry.tasks.filter((task) => !isFailbackPremature(config, task, allTasks)),
     ...(allSteps.some(defersAllTasks) && { tasks: [], taskCaveats: [] }),
     steps: withoutDeferredSteps(entry.steps, allSteps)
       .filter(isDue)
@@ -130,6 +137,7 @@ const formatApprovalLines = (allEntries: readonly StatusEntry[], flags: string):
 const formatRestoreLines = (allEntries: readonly StatusEntry[], flags: string): readonly Line[] =>
   [...Map.groupBy(allEntries, ({ condition }) => condition)].flatMap(([condition, entries]) => {
     const argument = canUseAll(entries, allEntries) ? '--all' : entries.map(({ name }) => name).join(' ');
+    // biome-ignore lint/plugin: It merges the plain restores that the planner has advised.
     return condition === undefined ? [] : [formatStepLine(`${condition}: ${gdf} restore ${argument}${flags}`)];
   });
 

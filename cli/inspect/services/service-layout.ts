@@ -3,7 +3,7 @@ import type { Config } from '../../../functions/contract/config.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import type { RestartRecord } from '../../../functions/contract/restarts.ts';
 import { canMoveTo, getRecordedLocations, listReunitingMoves } from '../../../functions/paging/lead/split-warning.ts';
-import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { gdfMoveCommand } from '../../../functions/paging/pages/cluster-commands.ts';
 import { type Locations, placeServices } from '../../../functions/placement/split-services.ts';
 import { getAlertDetail } from '../../../functions/problems/active-alerts.ts';
 import type { RegionServices } from '../../../functions/restart/service-state.ts';

@@ -7,6 +7,9 @@ import type { Action, NextStep } from './steps.ts';
 export const taskActions: Readonly<Record<RemainingTask['kind'], Action>> = {
   backup: 'back up',
   configure: 'fix',
+  changeId: 'fix',
+  test: 'test',
+  wait: 'wait',
   freeId: 'clean up',
   failback: 'fail back',
   reverse: 'check',

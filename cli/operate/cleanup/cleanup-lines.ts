@@ -1,18 +1,23 @@
-import { gdf } from '../../../functions/contract/advice.ts';
+// biome-ignore-all lint/plugin: These commands repeat the request for clusters that gdf cleanup has just checked.
+
 import { failbackLabel } from '../../../functions/paging/lead/remaining-tasks.ts';
-import { buildCleanupCommand, formatQualifiedId } from '../../../functions/paging/pages/cleanup-command.ts';
-import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import {
+  buildCleanupCommand,
+  formatQualifiedId,
+  gdfCleanupCommand,
+  gdfMoveCommand,
+} from '../../../functions/paging/pages/cluster-commands.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
 import { pluralise, toIsoString } from '../../../report/format.ts';
 import type { Session } from '../../aws/session.ts';
 import { findClusterView, findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
+import { mayHaveLostKeys } from '../../inspect/cache/cache-situation.ts';
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
 import { formatForTerminal, formatRunbookReference, type PrintOptions } from '../../output/format-advice.ts';
 import { formatCompactTime, indented, type Line, table, warning } from '../../output/text.ts';
 import { replacesOriginal } from '../restore-fresh/original-id.ts';
 import type { Candidate } from './decide.ts';
-import { mayHaveLostKeys } from './read-clusters.ts';
 import {
   describeBlocker,
   describeDeleteFailure,
@@ -146,7 +151,7 @@ const suggestRetrying = ({ config }: PrintSession, rows: readonly CleanupRow[]):
     "CLIENT LIST shows a cluster's clients. Five minutes after they have left, try again",
     isNamed
       ? buildCleanupCommand(config, group)
-      : gdf(['cleanup', ...new Set(group.map(({ state }) => state.name))].join(' ')),
+      : gdfCleanupCommand([...new Set(group.map(({ state }) => state.name))]),
   ]);
 
 /** `gdf move` stores nothing, so only the operator can know whether one is about to publish a cluster. */

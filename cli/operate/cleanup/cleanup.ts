@@ -61,6 +61,7 @@ export const cleanUp = async (
   const hasPlanned = count(plan, 'plan', 'planned') > 0;
   if (dryRun || count(plan, 'plan', 'planned', 'deleting') === 0) {
     const text = hasPlanned ? `Dry run: ${describeChange(plan, 'would')} Nothing changed.` : 'Nothing was deleted.';
+    // biome-ignore lint/plugin: It repeats the operator's request.
     const command = formatForTerminal(session, gdf(['cleanup', ...names].join(' ')));
     const start = hasPlanned ? ['', 'To start the deletion:', indented(command)] : [];
     return finish(plan, 'plan', [...planLines, ...start, '', { text, style: 'strong' }]);

@@ -1,6 +1,10 @@
 import type { ClusterView } from '../../../functions/backup-ports.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { isUnderHalf } from '../../../functions/backups/restore/compare-clusters.ts';
+import type { Obstacle } from '../../../functions/backups/situation/actions.ts';
+import { check, isBackedUp } from '../../../functions/backups/situation/check.ts';
+import { findActiveSlot, getSlot } from '../../../functions/backups/situation/situation.ts';
+import type { Slot } from '../../../functions/backups/situation/slots.ts';
 import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { usesCurrentEndpoint } from '../../../functions/paging/lead/groups.ts';
@@ -12,15 +16,11 @@ import { minuteMs } from '../../../functions/shared/time.ts';
 import { getPublishedCluster } from '../../../functions/state/published-cluster.ts';
 import { isHostOf, listEndpointHosts } from '../../../functions/state/published-parameter.ts';
 import type { CallResult } from '../../../functions/views.ts';
-import {
-  findCacheOutage,
-  findOpenKeyLoss,
-  isCacheWritable,
-  listCacheDifferences,
-} from '../../inspect/cache/cache-clients.ts';
-import { findCurrentCluster, findLastKeyCount, listObservedClusters } from '../../inspect/cache/cache-clusters.ts';
+import { findCacheOutage, listCacheDifferences } from '../../inspect/cache/cache-clients.ts';
+import { listObservedClusters } from '../../inspect/cache/cache-clusters.ts';
+import { mayHaveLostKeys, toSituation } from '../../inspect/cache/cache-situation.ts';
 import { findActiveParameter, listCacheReads } from '../../inspect/cache/read-cache.ts';
-import { type Evidence, mayHaveLostKeys } from './read-clusters.ts';
+import type { Evidence } from './read-clusters.ts';
 import { isReceivingCommands, type Usage } from './usage.ts';
 
 /**
@@ -28,7 +28,8 @@ import { isReceivingCommands, type Usage } from './usage.ts';
  *
  * Invariant: the action is `delete` only if no parameter, DNS record, run or listed service leads clients to the cluster,
  * and either its metrics show that it is idle or ElastiCache has failed to create it. The file that lists the records and
- * services must be the deployed one. Naming a cluster overrides none of that.
+ * services must be the deployed one. Naming a cluster overrides none of that. `check` finds what the advice can know too,
+ * and this file adds what only this command reads.
  */
 
 /** Why a cluster is not deleted now. */
@@ -81,10 +82,14 @@ export const decideCleanup = (candidate: Candidate): Decision => {
   if (view.status === 'deleting') return { action: 'deleting' };
   // A cluster that ElastiCache failed to create has no data, no metrics and no snapshot.
   const hasFailed = view.status.endsWith('failed');
+  const { obstacles } = check(toSituation(candidate.state), { kind: 'cleanUp', cluster: candidate });
+  const found = obstacles.flatMap((obstacle) => toBlockers(candidate, obstacle));
   const blockers = [
     ...listReadBlockers(candidate),
-    ...listClientBlockers(candidate, view),
-    ...(hasFailed ? [] : [...listActiveClusterBlockers(candidate), ...listUsageBlockers(candidate, view)]),
+    ...found.filter(({ code }) => !activeClusterCodes.includes(code)),
+    ...listClientBlockers(candidate),
+    ...found.filter(({ code }) => activeClusterCodes.includes(code)),
+    ...(hasFailed ? [] : listUsageBlockers(candidate, view)),
     ...(candidate.isNamed ? [] : listReasonsToName(candidate, { view, hasFailed })),
   ];
   const regions = candidate.deployments.flatMap((each) => (valueOrUndefined(each.result)?.isOther ? each.region : []));
@@ -94,6 +99,31 @@ export const decideCleanup = (candidate: Candidate): Decision => {
   return (
     blockers.find(({ action }) => action === 'skip') ?? blockers[0] ?? { action: 'delete', hasSnapshot: !hasFailed }
   );
+};
+
+/** A client that may still use the cluster is the more specific reason, so these are reported after it. */
+const activeClusterCodes: readonly Blocker['code'][] = ['NotWritable', 'SuspectBackup', 'NoBackup', 'Unproven'];
+
+const toBlockers = (candidate: Candidate, { code }: Obstacle): readonly Blocked[] => {
+  const { state } = candidate;
+  switch (code) {
+    case 'NoParameter':
+    case 'InUse':
+    case 'RunInProgress':
+    case 'Unproven':
+      return skipIf(true, { code });
+    case 'IdMember':
+      return skipIf(true, { code: 'GlobalDatastore' });
+    case 'NotWritable':
+      return findCacheOutage(state) ? skipIf(true, { code }) : [blockUntilSettled(candidate, { code })];
+    case 'SuspectBackup':
+      return skipIf(!(isBackedUp(toSituation(state)) && isExpendableAfterLoss(candidate)), { code });
+    case 'NotBackedUp':
+      return [blockUntilSettled(candidate, { code: 'NoBackup' })];
+    // No advice names a foreign cluster, but an operator may.
+    default:
+      return skipIf(!candidate.isNamed, { code: 'NotRestored' });
+  }
 };
 
 const skipIf = (condition: unknown, blocker: Blocker): readonly Blocked[] =>
@@ -124,7 +154,7 @@ const listReadBlockers = ({ state, deployments, dns }: Evidence): readonly Block
 ];
 
 /** Lists everything that leads clients to the cluster, or may be about to. */
-const listClientBlockers = (candidate: Candidate, view: ClusterView): readonly Blocked[] => {
+const listClientBlockers = (candidate: Candidate): readonly Blocked[] => {
   const { state, dns, confirmed } = candidate;
   const active = findActiveParameter(state.regions);
   const target = valueOrUndefined(dns);
@@ -132,10 +162,7 @@ const listClientBlockers = (candidate: Candidate, view: ClusterView): readonly B
     ? []
     : (state.services ?? []).filter((each) => !usesCurrentEndpoint(each));
   return [
-    ...skipIf(!active, { code: 'NoParameter' }),
     ...skipIf(active && pointsTo(active, candidate), { code: 'InUse' }),
-    ...skipIf(view.globalReplicationGroupId, { code: 'GlobalDatastore' }),
-    ...skipIf(state.run, { code: 'RunInProgress' }),
     ...skipIf(confirmed && hasChanged(confirmed, candidate), { code: 'Changed' }),
     ...state.regions.flatMap(({ region, published }) => {
       const parameter = valueOrUndefined(published);
@@ -174,28 +201,6 @@ const hasChanged = (before: Evidence, now: Evidence): boolean =>
 
 /** Whether a restore created the cluster after the last cutover, so that no parameter has ever pointed to it. */
 const isPrepared = (evidence: Evidence): boolean => (evidence.unpublishedSince ?? 0) > getCutoverTime(evidence);
-
-/** Until the active cluster works and is protected, an unused cluster may be the only way to recover. */
-const listActiveClusterBlockers = (evidence: Candidate): readonly Blocked[] => {
-  const { state } = evidence;
-  const { lastGoodBackup, isUnproven } = state;
-  // Every cutover starts a backup. An earlier one is of another cluster.
-  const hasBackup = lastGoodBackup !== undefined && Date.parse(lastGoodBackup.dataFrom) >= getCutoverTime(evidence);
-  return [
-    ...skipIf(findCacheOutage(state), { code: 'NotWritable' }),
-    ...(isCacheWritable(state) ? [] : [blockUntilSettled(evidence, { code: 'NotWritable' })]),
-    // A prepared cluster contains nothing but a backup.
-    ...(isPrepared(evidence) && lastGoodBackup && !findOpenKeyLoss(state)
-      ? []
-      : [
-          ...skipIf(mayHaveLostKeys(state) && !(hasBackup && isExpendableAfterLoss(evidence)), {
-            code: 'SuspectBackup',
-          }),
-          ...(hasBackup ? [] : [blockUntilSettled(evidence, { code: 'NoBackup' })]),
-          ...skipIf(isUnproven, { code: 'Unproven' }),
-        ]),
-  ];
-};
 
 /**
  * A rollback may need the cluster's ID, but the cluster may be the last good copy. It is not, if the last good backup is
@@ -248,7 +253,7 @@ const listReasonsToName = (
   const { state, usage } = evidence;
   if (view.backup === undefined) return [{ action: 'skip', code: 'NotRestored' }];
   if (hasFailed) return [];
-  if (findLastKeyCount(state, evidence) === undefined) return [{ action: 'skip', code: 'NeverPublished' }];
+  if (!toCandidateSlot(evidence).hasHadClients) return [{ action: 'skip', code: 'NeverPublished' }];
   if (mayHaveLostKeys(state)) return [{ action: 'skip', code: 'SuspectBackup', needsName: true }];
   if (hasOpenIncident(evidence)) return [{ action: 'skip', code: 'OldClusterInUse' }];
   const surplus = findKeySurplus(evidence);
@@ -280,11 +285,12 @@ export const findKeySurplus = ({
   usage,
   view,
 }: Evidence): { readonly activeKeys: number | undefined } | undefined => {
-  const active = findCurrentCluster(state);
-  const activeKeys = active && findLastKeyCount(state, active);
+  const activeKeys = findActiveSlot(toSituation(state))?.history?.lastKeyCount;
   // The current count, because the keys that have expired since the cutover are no longer at stake.
   const { keys = 0 } = { ...valueOrUndefined(usage) };
   // CloudWatch counts the heartbeat of a serverless cache, and the health checks do not.
   const clientKeys = valueOrUndefined(view)?.kind === 'serverless' ? keys - 1 : keys;
   return isUnderHalf(activeKeys ?? 0, clientKeys) ? { activeKeys } : undefined;
 };
+
+export const toCandidateSlot = ({ state, region, id }: Evidence): Slot => getSlot(toSituation(state), { region, id });

@@ -1,20 +1,21 @@
 import { type NodeMetric, nodeMetrics } from '../../../functions/aws/node-metrics.ts';
 import { topology } from '../../../functions/aws/topology.ts';
 import type { ClusterView, Restores } from '../../../functions/backup-ports.ts';
-import type { DescribedCluster } from '../../../functions/backups/advice/restore-targets.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
+import { getSlot } from '../../../functions/backups/situation/situation.ts';
+import { findUnpublishedRestore } from '../../../functions/backups/situation/slots.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { attempt } from '../../../functions/shared/call-result.ts';
 import { dayMs, hourMs, minuteMs } from '../../../functions/shared/time.ts';
 import type { CallResult } from '../../../functions/views.ts';
 import { type DeployedState, readDeployed } from '../../aws/deployed.ts';
 import { readDnsTarget } from '../../aws/dns-target.ts';
 import type { Session } from '../../aws/session.ts';
 import { getAdapter, shareRead } from '../../aws/shared.ts';
-import { findOpenKeyLoss } from '../../inspect/cache/cache-clients.ts';
 import { listObservedClusters } from '../../inspect/cache/cache-clusters.ts';
+import { mayHaveLostKeys, toSituation } from '../../inspect/cache/cache-situation.ts';
 import { type CacheState, readCache } from '../../inspect/cache/read-cache.ts';
 import { type ClusterMetrics, evaluateUsage, type Usage } from './usage.ts';
 
@@ -61,10 +62,6 @@ export const readEvidence = async (
   return needed < since ? readEvidenceSince(session, { ...selection, since: needed }, runs) : evidence;
 };
 
-/** Whether the active cluster has lost keys, or its latest backup is suspect. Pure. */
-export const mayHaveLostKeys = (state: CacheState): boolean =>
-  (state.suspectReason ?? findOpenKeyLoss(state)) !== undefined;
-
 const readEvidenceSince = async (
   session: Session,
   { name, cache, clusters, since }: Selection & { readonly since: number },
@@ -86,7 +83,8 @@ const readEvidenceSince = async (
     readings
       .filter((each) => isSameCluster(each, observed))
       .map(({ metrics }): Evidence => {
-        const unpublishedSince = findUnpublishedSince(state, observed);
+        const restored = findUnpublishedRestore(getSlot(toSituation(state), observed));
+        const unpublishedSince = restored && Date.parse(restored.openedAt);
         const evidence = { ...observed, state, deployments, dns, unpublishedSince };
         if (metrics.outcome !== 'answered') return { ...evidence, usage: metrics };
         const { hosts, series } = metrics.value;
@@ -97,11 +95,6 @@ const readEvidenceSince = async (
 
 /** A copy of the session has no cached responses, which could be from before the confirmation. */
 const readCurrentDeployment = shareRead((session, region) => readDeployed({ ...session }, region, ''));
-
-const findUnpublishedSince = (state: CacheState, { region, id, view }: DescribedCluster): number | undefined => {
-  const record = valueOrUndefined(state.regions.find((each) => each.region === region)?.notes)?.unpublished?.get(id);
-  return record && record.backup === valueOrUndefined(view)?.backup ? Date.parse(record.openedAt) : undefined;
-};
 
 const readMetrics = async (
   session: Session,

@@ -1,10 +1,11 @@
-import { isSameCluster } from '../../../functions/backups/clusters.ts';
+// biome-ignore-all lint/plugin: These commands finish a deletion that has passed its check, but that gdf cannot carry out.
 import {
   buildDeleteCommand,
   introduceDeletion,
   listDeletionSteps,
   type TypedCluster,
 } from '../../../functions/backups/deletion.ts';
+import { listProofSteps } from '../../../functions/backups/situation/move-advice.ts';
 import { type Advice, advice, gdf } from '../../../functions/contract/advice.ts';
 import { mayHaveFixedHost } from '../../../functions/contract/fixed-host.ts';
 import { adviseHostChange } from '../../../functions/paging/lead/after-move.ts';
@@ -14,10 +15,9 @@ import { formatServiceState } from '../../../functions/restart/service-state.ts'
 import { isDenial, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { describeBlockingPolicy, parseDeniedAction } from '../../../functions/shared/denial.ts';
 import { formatDateTime, formatDuration } from '../../../functions/shared/time.ts';
-import { getFirstCluster } from '../../../functions/state/published-cluster.ts';
 import { getTargetHost } from '../../../functions/state/published-parameter.ts';
 import type { Session } from '../../aws/session.ts';
-import { findLastKeyCount } from '../../inspect/cache/cache-clusters.ts';
+import { mayHaveLostKeys, toSituation } from '../../inspect/cache/cache-situation.ts';
 import { findActiveParameter } from '../../inspect/cache/read-cache.ts';
 import { explainFailure } from '../../output/failure.ts';
 import {
@@ -27,9 +27,9 @@ import {
   hasOpenIncident,
   isUsedAfterCutover,
   minIdleMs,
+  toCandidateSlot,
 } from './decide.ts';
 import { listDeletePermissions } from './delete-cluster.ts';
-import { mayHaveLostKeys } from './read-clusters.ts';
 import type { CleanupRow } from './remove-when-idle.ts';
 import { isReceivingCommands } from './usage.ts';
 
@@ -104,7 +104,7 @@ export const listDataWarnings = (candidate: Candidate): readonly string[] => {
       ? [`CloudWatch shows that ${id} is still receiving commands. gdf will not delete it until they stop.`]
       : []),
     // The key counts soon even out, but the writes since the restored backup are still missing.
-    ...(findLastKeyCount(state, candidate) === undefined
+    ...(!toCandidateSlot(candidate).hasHadClients
       ? []
       : [
           'An old cluster may have writes that the active one lacks. If you need them, keep it or its final snapshots.',
@@ -152,9 +152,7 @@ export const listClientAdvice = (row: CleanupRow): readonly Advice[] => {
 /** Whether gdf suggests deleting a skipped cluster by its ID. */
 export const needsName = ({ candidate, decision }: CleanupRow): boolean => {
   if (!('code' in decision)) return false;
-  const { cache } = candidate.state;
-  // Any other cluster that no restore created may belong to someone else, so gdf does not suggest deleting it.
-  if (decision.code === 'NotRestored') return isSameCluster(getFirstCluster(cache, cache.home), candidate);
+  if (decision.code === 'NotRestored') return toCandidateSlot(candidate).state !== 'foreign';
   if (decision.code === 'SuspectBackup') return decision.needsName === true;
   return ['NeverPublished', 'MoreKeys', 'OldClusterInUse'].includes(decision.code);
 };
@@ -192,7 +190,7 @@ export const listRemedies = ({ candidate, decision, failure }: CleanupRow): read
     case 'NoBackup':
       return [['Unless a backup is still running, create one', gdfCommand('backup', name)]];
     case 'Unproven':
-      return [['To prove the backups', gdfCommand('restore', name, { test: true })]];
+      return listProofSteps(toSituation(state));
     case 'NoMetrics':
       return listManualSteps(cluster, now);
     // A restore may need the ID, and must not have to wait for a deployment.

@@ -1,7 +1,7 @@
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { type Cluster, findBackedUpDatastore, listCacheClusters } from '../../../functions/contract/backup-clusters.ts';
 import type { Config } from '../../../functions/contract/config.ts';
-import { formatQualifiedId } from '../../../functions/paging/pages/cleanup-command.ts';
+import { formatQualifiedId } from '../../../functions/paging/pages/cluster-commands.ts';
 import { resolveCache } from '../../config/datastores.ts';
 import { findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
 import { gdf } from '../../output/programs.ts';

@@ -1,18 +1,18 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isClusterDown } from '../../../functions/backups/advice/condition.ts';
-import { listRecoveryClusters } from '../../../functions/backups/advice/restore-targets.ts';
-import {
-  formatRestoreTestAdvice,
-  formatUntestedWarning,
-} from '../../../functions/backups/checks/restore-test-status.ts';
+import { formatUntestedWarning } from '../../../functions/backups/checks/restore-test-status.ts';
+import { check } from '../../../functions/backups/situation/check.ts';
+import { chooseSlot } from '../../../functions/backups/situation/choose-slot.ts';
+import { formatRestoreTestAdvice } from '../../../functions/backups/situation/wording.ts';
 import { type Advice, advice, gdf, runbookSection } from '../../../functions/contract/advice.ts';
 import { getRecoveryRegion } from '../../../functions/contract/backup-clusters.ts';
 import { entersIsolatedNetwork } from '../../../functions/contract/isolation.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import { gdfCommand, gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { gdfMoveCommand } from '../../../functions/paging/pages/cluster-commands.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { evaluateActiveCluster } from '../../inspect/cache/cache-clients.ts';
-import { pickRestoreTarget, withUsableSpares } from '../../inspect/cache/cache-clusters.ts';
+import { toSituation } from '../../inspect/cache/cache-situation.ts';
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
 import { buildRestoreCommand, getRowNames } from '../restore-batch/batch.ts';
 
@@ -77,6 +77,7 @@ export const planCacheMigration = (cacheState: CacheState, from: Region): CacheM
     !valueOrUndefined(sourceRegion?.cluster);
   const isIsolated = entersIsolatedNetwork(cache, { from, to: region });
   if (!isSourceDown && !isIsolated) return { fresh: true, region };
-  const { view } = pickRestoreTarget(cacheState, listRecoveryClusters(withUsableSpares(cacheState), { region: from }));
-  return valueOrUndefined(view) ? 'status' : { region, ...(!isSourceDown && { keepClients: true }) };
+  const situation = toSituation(cacheState);
+  const { obstacles } = check(situation, { kind: 'restore', to: chooseSlot(situation, region, {}) });
+  return obstacles.length > 0 ? 'status' : { region, ...(!isSourceDown && { keepClients: true }) };
 };

@@ -1,6 +1,6 @@
 import type { Config } from '../../../functions/contract/config.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { gdfMoveCommand } from '../../../functions/paging/pages/cluster-commands.ts';
 import { resolveDatastore, selectMemberRegions } from '../../config/datastores.ts';
 import { formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
 import { gdf } from '../../output/programs.ts';

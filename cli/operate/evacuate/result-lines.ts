@@ -1,4 +1,4 @@
-import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { gdfMoveCommand } from '../../../functions/paging/pages/cluster-commands.ts';
 import { pluralise } from '../../../report/format.ts';
 import { formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
 import { gdf } from '../../output/programs.ts';

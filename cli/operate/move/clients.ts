@@ -1,3 +1,4 @@
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { aws } from '../../../functions/contract/advice.ts';
 import { formatServiceName } from '../../../functions/contract/ecs-services.ts';
 import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
@@ -20,7 +21,6 @@ import { evaluateServiceStates, readServices } from '../../inspect/services/read
 import { groupItems } from '../../output/group-items.ts';
 import { terminal } from '../../output/terminal.ts';
 import { indented } from '../../output/text.ts';
-import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import type { GroupMove } from './move-row.ts';
 import { readEndpoints } from './read-endpoints.ts';
 

@@ -1,3 +1,4 @@
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { gdf } from '../../../functions/contract/advice.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import type { RestoreReport } from '../../../functions/contract/restore.ts';
@@ -7,7 +8,7 @@ import type { NoteSubject } from '../../output/notes.ts';
 import { withoutStepOutput } from '../../runs/run-workflow.ts';
 import type { FreshBackup } from '../backup/wait-for-copy.ts';
 import { type BatchRow, pollMs } from '../restore-batch/batch.ts';
-import type { MoveResult, Reporter, SuggestedCommand } from '../restore-fresh/move.ts';
+import type { MoveResult, Reporter } from '../restore-fresh/move.ts';
 import type { MoveContext } from '../restore-fresh/steps.ts';
 import type { MoveRequest } from './request.ts';
 

@@ -1,28 +1,31 @@
 import type { Restores } from '../../../functions/backup-ports.ts';
-import { isClusterIdFree } from '../../../functions/backups/advice/restore-targets.ts';
 import { isWarning } from '../../../functions/backups/checks/findings.ts';
-import { describeSettingsToAdd } from '../../../functions/backups/checks/recovery-region.ts';
+import type { PreparedCluster } from '../../../functions/backups/situation/choose-slot.ts';
+import { findPreparedCluster } from '../../../functions/backups/situation/choose-slot.ts';
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
+import { toCleanupCommand } from '../../../functions/backups/situation/commands.ts';
+import { getValue } from '../../../functions/backups/situation/known.ts';
+import { getRegionFacts, getSlot, listSlots } from '../../../functions/backups/situation/situation.ts';
+import { isInactive } from '../../../functions/backups/situation/slots.ts';
+import { describeSettingsToAdd } from '../../../functions/backups/situation/wording.ts';
 import { type Advice, advice, gdf } from '../../../functions/contract/advice.ts';
 import { mayHaveFixedHost } from '../../../functions/contract/fixed-host.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { newHostWarning } from '../../../functions/paging/lead/after-move.ts';
-import { buildCleanupCommand } from '../../../functions/paging/pages/cleanup-command.ts';
-import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import { formatDateTime } from '../../../functions/shared/time.ts';
 import { getTargetHost } from '../../../functions/state/published-parameter.ts';
 import type { Session } from '../../aws/session.ts';
 import { findCacheOutage } from '../../inspect/cache/cache-clients.ts';
-import { findClusterView, findCurrentCluster, listObservedClusters } from '../../inspect/cache/cache-clusters.ts';
-import { listRegionBackups } from '../../inspect/cache/list-stored-backups.ts';
+import { findClusterView, findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
+import { toSituation } from '../../inspect/cache/cache-situation.ts';
 import { type CacheState, findActiveParameter, readCache } from '../../inspect/cache/read-cache.ts';
 import { followRun } from '../../runs/follow-run.ts';
 import { pollMs } from '../restore-batch/batch.ts';
 import type { NamedCache } from '../restore-batch/plan-batch.ts';
 import { listHostAdvice, listReuseWarnings } from '../restore-fresh/hosts.ts';
-import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import { resolveSourceAndTarget } from '../restore-fresh/move-cache.ts';
-import { listRestoreFacts } from '../restore-fresh/move-lines.ts';
+import { listRestoreFacts, withConnectivityWarning } from '../restore-fresh/move-lines.ts';
 import { findOriginalToDelete, originalIdNotes } from '../restore-fresh/original-id.ts';
 import { findMoveBlocker, findUnreadableRegion } from '../restore-fresh/preconditions.ts';
 import { dryRunRestore, type MoveContext, runRestore, toMoveResult } from '../restore-fresh/steps.ts';
@@ -34,7 +37,6 @@ import {
   toStoppedRow,
   toUnchangedRow,
 } from './move-row.ts';
-import { findPreparedCluster, type PreparedCluster } from './prepared-cluster.ts';
 import {
   buildRetryCommand,
   getReason,
@@ -87,9 +89,10 @@ export const planCache = async (
     runs: {},
     reporter: silentReporter,
   };
-  const backups = valueOrUndefined((await listRegionBackups(session, { region, name })).backups);
-  if (!backups) return toBlockedRow(identify(move), `The backups in ${region} could not be listed.`);
-  const prepared = findPreparedCluster(cacheState, { region, backups });
+  const situation = toSituation(cacheState);
+  if (!getValue(getRegionFacts(situation, region).backups))
+    return toBlockedRow(identify(move), `The backups in ${region} could not be listed.`);
+  const prepared = findPreparedCluster(situation, region);
   if (!prepared) return planNewCluster(move);
 
   const isOwn = prepared.copy.backup === ownBackups?.get(name);
@@ -113,8 +116,7 @@ const findRowWithoutRun = (cacheState: CacheState, region: Region): MoveRow | un
       : toBlockedRow(identity, `No restore is configured in ${region}: ${describeSettingsToAdd(name, cache)}.`, []);
   if (run) return toBlockedRow(identity, `A restore is in progress in ${run.region}.`);
   if (findCacheOutage(cacheState)) return toBlockedRow(identity, 'It is not accepting writes.');
-  const clusters = listObservedClusters(cacheState).flatMap(({ view }) => valueOrUndefined(view) ?? []);
-  const hasOldCluster = clusters.filter(({ status }) => status !== 'deleting').length > 1;
+  const hasOldCluster = toSituation(cacheState).slots.some(isInactive);
   // The command that moved the cache may have been interrupted before it named the host.
   const parameter = findActiveParameter(cacheState.regions);
   const notes =
@@ -145,7 +147,7 @@ const toPlannedRow = (move: MoveContext): MoveRow => ({
 
 const planNewCluster = async (move: MoveContext): Promise<MoveRow> => {
   const result = findMoveBlocker(move, move.state) ?? (await dryRunRestore(move));
-  if ('outcome' in result) return toStoppedRow(identify(move), result);
+  if ('outcome' in result) return toStoppedRow(identify(move), withConnectivityWarning(move, result));
   const row = toPlannedRow(move);
   const original = findOriginalToDelete(move, move.state);
   const notes = [
@@ -163,12 +165,12 @@ interface FoundCluster {
 }
 
 const planPreparedCluster = async (move: MoveContext, { prepared, isOwn }: FoundCluster): Promise<MoveRow> => {
-  const [{ run }, { copy, isCreating, region }] = [move.state, prepared];
+  const [{ run }, { copy, state, region }] = [move.state, prepared];
   const isRestoring = run?.region === region && run.asked.keepClients && run.asked.backup === copy.backup;
   const blocker = findMoveBlocker(move, isRestoring ? { ...move.state, run: undefined } : move.state);
   if (blocker) return toStoppedRow(identify(move), blocker);
   const row = { ...toPlannedRow(move), copy };
-  if (isCreating || isRestoring) return { ...row, summary: 'being created' };
+  if (state === 'creating' || isRestoring) return { ...row, summary: 'being created' };
   // The cluster does not show whether the earlier run has warmed it up.
   if (!isOwn && move.cache.restore[region]?.warmUp !== undefined) return { ...row, summary: 'needs its warm-up' };
   const { run: dryRun, report } = await runRestore(move, 'dryRun', { existing: true, dryRun: true });
@@ -211,17 +213,15 @@ const findWritesBlocker = async (
   );
 };
 
-const suggestDiscarding = ({ session, to }: MoveContext): SuggestedCommand => [
+const suggestDiscarding = ({ session, state, to }: MoveContext): SuggestedCommand => [
   'A new backup needs a free cluster ID. To free one',
-  buildCleanupCommand(session.config, [to]),
+  toCleanupCommand(session, [getSlot(toSituation(state), to)]),
 ];
 
 /** The cluster that clients leave keeps its ID, and a restore needs a free one. */
 const listWayBackWarnings = ({ cache, from: { region }, state }: MoveContext): readonly Advice[] => {
   if (!cache.restore[region]) return [`No restore is configured in ${region}, so the data cannot be moved back.`];
-  const hasFreeId = listObservedClusters(state).some(
-    (cluster) => cluster.region === region && isClusterIdFree(cluster),
-  );
+  const hasFreeId = listSlots(toSituation(state), region).some((slot) => slot.state === 'free');
   return hasFreeId
     ? []
     : [

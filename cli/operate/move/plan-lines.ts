@@ -1,16 +1,18 @@
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
+import { toCleanupCommand } from '../../../functions/backups/situation/commands.ts';
+import { getSlot } from '../../../functions/backups/situation/situation.ts';
 import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
 import { getPathWarning, getServiceWarning } from '../../../functions/paging/lead/reachability.ts';
 import { describeRestartBlockers } from '../../../functions/paging/lead/restart-blockers.ts';
 import { canMoveTo } from '../../../functions/paging/lead/split-warning.ts';
-import { buildCleanupCommand } from '../../../functions/paging/pages/cleanup-command.ts';
 import { type Locations, placeServices } from '../../../functions/placement/split-services.ts';
 import { pluralise } from '../../../report/format.ts';
+import { toSituation } from '../../inspect/cache/cache-situation.ts';
 import { listIdleWarnings } from '../../inspect/services/service-status.ts';
 import { formatForTerminal } from '../../output/format-advice.ts';
 import { abbreviateNames, formatCompactTime, formatLocations, type Line, table, warning } from '../../output/text.ts';
 import { getRowNames } from '../restore-batch/batch.ts';
 import { formatSuggestions } from '../restore-batch/notes.ts';
-import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import { suggestFreeingOriginals } from '../restore-fresh/original-id.ts';
 import { hasStrandedTasks, type MoveService } from './clients.ts';
 import { type GroupMove, isPlanned, type MoveRow } from './move-row.ts';
@@ -133,10 +135,10 @@ const suggestLosingNothing = (request: MoveRequest, rows: readonly MoveRow[]): r
   const prepared = rows.flatMap(({ move, copy }) => (move && copy ? move : []));
   const [first] = prepared;
   if (!first) return [['To lose nothing, as a queue requires, stop your writers and run', command]];
-  const clusters = prepared.map(({ to }) => to);
+  const clusters = prepared.map(({ state, to }) => getSlot(toSituation(state), to));
   return [
     ['To lose nothing, if your writers have been stopped since the backups', command],
-    ['If they have not, first delete the new clusters', buildCleanupCommand(first.session.config, clusters)],
+    ['If they have not, first delete the new clusters', toCleanupCommand(first.session, clusters)],
   ];
 };
 

@@ -1,16 +1,16 @@
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import type { Advice } from '../../../functions/contract/advice.ts';
 import { findBackedUpDatastore } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
-import { placeServices } from '../../../functions/placement/split-services.ts';
+import { gdfMoveCommand } from '../../../functions/paging/pages/cluster-commands.ts';
+import { withCachesOfSameServices } from '../../../functions/placement/split-services.ts';
 import type { ChangeOptions } from '../../aws/session.ts';
 import { resolveDatastoreOrCache } from '../../config/datastores.ts';
 import { requireOneOf, requireRegionOf } from '../../output/require-one-of.ts';
 import { UsageError } from '../../output/usage-error.ts';
-import type { SuggestedCommand } from '../restore-fresh/move.ts';
 
 /** The arguments of `gdf move`. */
 export interface MoveRequest extends ChangeOptions {
@@ -26,6 +26,7 @@ export interface MoveRequest extends ChangeOptions {
 }
 
 /** Builds a request's command, without `--dry-run` and `--yes`. Pure. */
+// biome-ignore lint/plugin: It repeats the operator's request.
 export const rebuildMoveCommand = (request: MoveRequest): Advice => gdfMoveCommand(request.names, getOptions(request));
 
 /** The same as a dry run. Pure. */
@@ -88,14 +89,4 @@ const listDefaultCaches = (config: Config, region: Region): readonly string[] =>
   return [...Object.entries(config.datastores), ...(returningCaches.length > 0 ? returningCaches : caches)].flatMap(
     ([name, { replicationGroups }]) => (region in replicationGroups ? name : []),
   );
-};
-
-/** A cache that is added may bring another service with it. */
-const withCachesOfSameServices = (
-  config: Config,
-  { names, region }: Pick<MoveRequest, 'names' | 'region'>,
-): readonly string[] => {
-  const moves = new Map(names.map((name) => [name, region]));
-  const added = placeServices(config, new Map(), moves).flatMap(({ leftBehind }) => leftBehind);
-  return added.length === 0 ? names : withCachesOfSameServices(config, { names: [...names, ...added], region });
 };

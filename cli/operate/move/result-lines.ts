@@ -1,3 +1,4 @@
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { gdf, getStatements } from '../../../functions/contract/advice.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { type Locations, placeServices } from '../../../functions/placement/split-services.ts';
@@ -6,7 +7,6 @@ import { pluralise } from '../../../report/format.ts';
 import { abbreviateNames, danger, formatLocations, type Line, table, warning } from '../../output/text.ts';
 import { getRowNames } from '../restore-batch/batch.ts';
 import { formatSuggestions } from '../restore-batch/notes.ts';
-import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import { type Clients, listPendingClients, type MoveService, suggestScalingDown, suggestScalingUp } from './clients.ts';
 import type { GroupMove, MoveRow } from './move-row.ts';
 import { type MoveRequest, rebuildMoveCommand } from './request.ts';

@@ -1,3 +1,4 @@
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { listReunitingMoves } from '../../../functions/paging/lead/split-warning.ts';
 import { type Locations, placeServices } from '../../../functions/placement/split-services.ts';
 import { pluralise } from '../../../report/format.ts';
@@ -7,7 +8,6 @@ import type { Line } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { getRowNames } from '../restore-batch/batch.ts';
 import { formatSuggestions } from '../restore-batch/notes.ts';
-import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import { readClients } from './clients.ts';
 import { type GroupMove, isPlanned, type MoveRow } from './move-row.ts';
 import { planAll } from './plan-all.ts';

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { getRating } from '../../../functions/contract/advice.ts';
 import type { Session } from '../../aws/session.ts';
 import { formatForTerminal } from '../../output/format-advice.ts';
 import { formatNotes } from '../../output/notes.ts';
 import type { Line, Piece } from '../../output/text.ts';
 import { formatSuggestions, listRowNotes, listRowSuggestions } from '../restore-batch/notes.ts';
-import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import type { MoveRow } from './move-row.ts';
 
 /** The parts that the plan and the result of a move have in common. Every function in this file is pure. */

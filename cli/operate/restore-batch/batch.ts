@@ -1,3 +1,4 @@
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { type Advice, gdf } from '../../../functions/contract/advice.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import type { Region } from '../../../functions/contract/region.ts';
@@ -5,7 +6,6 @@ import type { RestoreReport } from '../../../functions/contract/restore.ts';
 import { toGdfArguments } from '../../../functions/paging/pages/gdf-command.ts';
 import type { RunOptions } from '../../runs/dry-run-then-run.ts';
 import type { Request } from '../../runs/run-workflow.ts';
-import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import type { MoveContext } from '../restore-fresh/steps.ts';
 
 /** A single `gdf restore` command that acts on several caches. */
@@ -78,6 +78,7 @@ export const buildSkippedRow = (name: string, reason: string, overrides: Partial
 
 /** Builds a `gdf restore` command for these caches, or for all caches if `names` is empty. */
 export const buildRestoreCommand = (names: readonly string[], options: Request): Advice =>
+  // biome-ignore lint/plugin: It repeats the operator's request.
   gdf(['restore', ...names, ...toGdfArguments({ all: names.length === 0, ...options })].join(' '));
 
 /** Rebuilds a batch's command without `--dry-run` and `--yes`. */

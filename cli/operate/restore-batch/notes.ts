@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { type Advice, getRating, getStatements } from '../../../functions/contract/advice.ts';
 import { acceptCaveat } from '../../../functions/contract/isolation.ts';
 import type { PageRequest } from '../../../functions/contract/message.ts';
@@ -8,7 +9,6 @@ import type { Session } from '../../aws/session.ts';
 import { formatForTerminal, mergeCleanupCommands, type PrintOptions } from '../../output/format-advice.ts';
 import { formatNotes } from '../../output/notes.ts';
 import type { Line } from '../../output/text.ts';
-import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import { type Batch, type BatchRow, buildRestoreCommand, getRowNames } from './batch.ts';
 
 /**

@@ -2,7 +2,7 @@ import type { Config } from '../../../functions/contract/config.ts';
 import { names as machines } from '../../../functions/contract/names.ts';
 import type { ProposedCutover } from '../../../functions/paging/lead/split-warning.ts';
 import { getOfferedCutover } from '../../../functions/paging/lead/split-warning.ts';
-import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { gdfMoveCommand } from '../../../functions/paging/pages/cluster-commands.ts';
 import { openSession } from '../../aws/session.ts';
 import { selectCaches } from '../../config/datastores.ts';
 import { readSplitWarning } from '../../inspect/services/read-split-warning.ts';

@@ -1,16 +1,16 @@
 import type { RestoreExecution } from '../../../functions/backup-ports.ts';
 import { stillHasData } from '../../../functions/backups/advice/condition.ts';
-import { getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
-import { isBlockedOnlyByFindings, wouldCutOver } from '../../../functions/backups/restore/follow-up-requests.ts';
 import { listAcceptedRisks } from '../../../functions/backups/restore/notes.ts';
 import { isHeldByIsolation, passedWithoutVerifyingData } from '../../../functions/backups/restore/restore-pages.ts';
+import { isBlockedOnlyByFindings, wouldCutOver } from '../../../functions/backups/restore/restore-result.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { RestoreReport, RestoreState } from '../../../functions/contract/restore.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
 import type { Session } from '../../aws/session.ts';
 import { evaluateActiveCluster } from '../../inspect/cache/cache-clients.ts';
-import { listObservedClusters, withUsableSpares } from '../../inspect/cache/cache-clusters.ts';
+import { listObservedClusters } from '../../inspect/cache/cache-clusters.ts';
+import { getRequestClusterId } from '../../inspect/cache/cache-situation.ts';
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
 import { formatCompactTime } from '../../output/text.ts';
 import type { Step } from '../../runs/follow-run.ts';
@@ -113,9 +113,7 @@ const startRestore = async (
   if (test) await waitForLatestBackup(session, { name, cache, region });
   // The run uses the data that the user confirmed. Tests are the exception, because a test of a specific backup would
   // not count as the latest test.
-  const confirmedOptions = existing
-    ? { clusterId: getIdIfAmbiguous(withUsableSpares(state), { region, id }) }
-    : { backup };
+  const confirmedOptions = existing ? { clusterId: getRequestClusterId(state, { region, id }) } : { backup };
   progress.enter('starting');
   const request = { cache: name, ...batch.request, ...(!test && confirmedOptions) };
   const arn = await startRun(session, { region, stateMachine: restoreWorkflow.stateMachine }, request);

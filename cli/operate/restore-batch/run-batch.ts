@@ -1,3 +1,4 @@
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { gdf } from '../../../functions/contract/advice.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { toSentence } from '../../../functions/shared/sentence.ts';
@@ -8,7 +9,6 @@ import { terminal } from '../../output/terminal.ts';
 import { indented, type Line } from '../../output/text.ts';
 import { OutcomeUnknown, UsageError } from '../../output/usage-error.ts';
 import { createProgressPrinter } from '../../runs/step-lines.ts';
-import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import {
   type Batch,
   type BatchProgress,

@@ -1,4 +1,6 @@
 import type { RestoreExecution } from '../../../functions/backup-ports.ts';
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
+import { planOutageRoutes } from '../../../functions/backups/situation/plan.ts';
 import { type Advice, joinAdvice, withSeverity } from '../../../functions/contract/advice.ts';
 import { isTestedInRegion } from '../../../functions/contract/backup-clusters.ts';
 import { emptyOrigin } from '../../../functions/contract/lineage.ts';
@@ -23,11 +25,10 @@ import {
   isCacheWritable,
 } from '../../inspect/cache/cache-clients.ts';
 import { findClusterView, findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
-import { recommendCacheAction } from '../../inspect/cache/cache-recommendation.ts';
+import { toSituation } from '../../inspect/cache/cache-situation.ts';
 import { type CacheState, findActiveParameter } from '../../inspect/cache/read-cache.ts';
 import { isRegionUnreachable } from '../../inspect/datastore/read-region.ts';
 import { formatCompactTime } from '../../output/text.ts';
-import type { SuggestedCommand } from '../restore-fresh/move.ts';
 import { findUnreadableRegion } from '../restore-fresh/preconditions.ts';
 import { type Batch, type BatchRow, buildSkippedRow, getBatchMode, rebuildBatchCommand } from './batch.ts';
 
@@ -63,12 +64,13 @@ const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
   if (runningRestore) return { executionToWatch: runningRestore };
   if (!batch.all || isWritable) return 'dryRun';
   if (!findCacheOutage(state)) return isRegionDown(state) ? 'dryRun' : buildUnknownStateRow(batch, state);
-  const { step } = recommendCacheAction(state, '');
+  const [route] = planOutageRoutes(toSituation(state));
   const suggestions = [suggestCacheStatus(state)];
   // A rollback starts by deleting the cluster, and the latest backup may contain the damage that the user wants to
   // undo.
-  if (step === 'ChooseBackup') return buildSkippedRow(state.name, 'its cluster was deleted', { suggestions });
-  return step === 'AwaitCluster'
+  if (route.target.kind === 'recreate' || route.obstacles.some(({ code }) => code === 'WasDeleted'))
+    return buildSkippedRow(state.name, 'its cluster was deleted', { suggestions });
+  return route.target.kind === 'awaitCluster'
     ? buildSkippedRow(state.name, 'its cluster is being created', { suggestions })
     : 'dryRun';
 };

@@ -1,16 +1,13 @@
-import { describeSettingsToAdd } from '../../../functions/backups/checks/recovery-region.ts';
-import { getSiblingCluster, isSameCluster } from '../../../functions/backups/clusters.ts';
-import {
-  findBackedUpDatastore,
-  getRecoveryRegion,
-  listCacheClusters,
-} from '../../../functions/contract/backup-clusters.ts';
+import { getSiblingCluster, toClusterId } from '../../../functions/backups/clusters.ts';
+import { chooseMoveTarget } from '../../../functions/backups/situation/choose-slot.ts';
+import { describeSettingsToAdd } from '../../../functions/backups/situation/wording.ts';
+import { findBackedUpDatastore, getRecoveryRegion } from '../../../functions/contract/backup-clusters.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { getFirstCluster } from '../../../functions/state/published-cluster.ts';
 import { warnOnConfigDrift } from '../../aws/deployed.ts';
 import { openSession, type Session } from '../../aws/session.ts';
 import { resolveSingleCache } from '../../config/datastores.ts';
-import { findCurrentCluster, pickRestoreTarget, withUsableSpares } from '../../inspect/cache/cache-clusters.ts';
+import { toSituation } from '../../inspect/cache/cache-situation.ts';
 import { type CacheState, readCache } from '../../inspect/cache/read-cache.ts';
 import { describeRejectedReads } from '../../inspect/cache/read-caches.ts';
 import { readSplitAdvice } from '../../inspect/services/read-split-warning.ts';
@@ -87,17 +84,11 @@ export const resolveSourceAndTarget = (
   cacheState: CacheState,
   requestedRegion: Region | undefined,
 ): Pick<Move, 'from' | 'to'> => {
-  const [cache, activeCluster] = [withUsableSpares(cacheState), findCurrentCluster(cacheState)];
-  const region =
-    requestedRegion ??
-    (activeCluster && getSiblingCluster(cacheState.cache, activeCluster)?.region) ??
-    getRecoveryRegion(cache);
-  const from = activeCluster ?? getFirstCluster(cache, getRecoveryRegion(cache, region));
-  const candidates = listCacheClusters(cache).filter(
-    (cluster) => cluster.region === region && !isSameCluster(cluster, from),
-  );
-  const { id } = candidates.length > 0 ? pickRestoreTarget(cacheState, candidates) : from;
-  return { from, to: { region, id } };
+  const situation = toSituation(cacheState);
+  const { cache, active } = situation;
+  const region = requestedRegion ?? (active && getSiblingCluster(cache, active)?.region) ?? getRecoveryRegion(cache);
+  const from = active ?? getFirstCluster(cache, getRecoveryRegion(cache, region));
+  return { from: toClusterId(from), to: toClusterId(chooseMoveTarget(situation, region)) };
 };
 
 const dryRunThenMove = async (move: MoveContext, { dryRun, yes }: RunOptions): Promise<MoveResult> => {

@@ -2,6 +2,9 @@ import { formatImportAdvice } from '../../../functions/backups/advice/messages.t
 import { describePassedTest, isWarning } from '../../../functions/backups/checks/findings.ts';
 import { getSiblingCluster } from '../../../functions/backups/clusters.ts';
 import { listMissingSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
+import { buildMoveCommands, toOldClusterCleanup } from '../../../functions/backups/situation/commands.ts';
+import { getSlot } from '../../../functions/backups/situation/situation.ts';
 import { type Advice, advice, type Severity, withSeverity, withStatement } from '../../../functions/contract/advice.ts';
 import { hasServices } from '../../../functions/contract/ecs-services.ts';
 import type { PageMove } from '../../../functions/contract/page.ts';
@@ -9,13 +12,13 @@ import type { RestoreReport, StartedRestore } from '../../../functions/contract/
 import type { RestoreFinding } from '../../../functions/contract/restore-checks.ts';
 import { buildHeadline, type Headline } from '../../../functions/paging/lead/headline.ts';
 import { describeRestartBlockers } from '../../../functions/paging/lead/restart-blockers.ts';
-import { buildOldClusterCleanup } from '../../../functions/paging/pages/cleanup-command.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
 import { formatDateTime } from '../../../functions/shared/time.ts';
 import type { Session } from '../../aws/session.ts';
 import { findClusterView } from '../../inspect/cache/cache-clusters.ts';
+import { toSituation } from '../../inspect/cache/cache-situation.ts';
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
 import { formatForTerminal } from '../../output/format-advice.ts';
 import type { Line } from '../../output/text.ts';
@@ -23,14 +26,7 @@ import { formatPageForTerminal } from '../../runs/page-lines.ts';
 import { actionRequiredNote } from '../../runs/run-workflow.ts';
 import type { FreshBackup } from '../backup/wait-for-copy.ts';
 import { type Hosts, listHostAdvice, listReuseWarnings } from './hosts.ts';
-import {
-  buildMoveCommands,
-  describeMoveLocation,
-  isMoveSuccess,
-  type Move,
-  type MoveResult,
-  type SuggestedCommand,
-} from './move.ts';
+import { describeMoveLocation, isMoveSuccess, type Move, type MoveResult } from './move.ts';
 import {
   findOriginalToDelete,
   originalIdNotes,
@@ -145,12 +141,12 @@ export const describeCompletedMove = (
   const { warnings, notes } = buildCaveats(move, { stage: 'done', restartBlockers }, [
     withStatement('RestartClients', restartInstruction),
   ]);
-  const source = findClusterView(cacheState, from);
+  const source = getSlot(toSituation(cacheState), from);
   // If the DNS record was not updated, DNS clients still use the old cluster.
-  const isUnused = degraded.length === 0 && source?.globalReplicationGroupId === undefined;
+  const isUnused = degraded.length === 0 && source.state !== 'foreign';
   const deletion: SuggestedCommand = [
     aboutSource('reminder', (cluster) => `You are still charged for ${cluster}. To delete it once it is idle`),
-    buildOldClusterCleanup(cacheState.deployment, { name, cluster: from, isRestored: source?.backup !== undefined }),
+    toOldClusterCleanup(toSituation(cacheState), source),
   ];
   return {
     outcome: 'moved',

@@ -1,8 +1,9 @@
 import { formatClusterLocation, getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
+import type { Slot } from '../../../functions/backups/situation/slots.ts';
 import type { Advice } from '../../../functions/contract/advice.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
-import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import type { Request, Workflow } from '../../runs/run-workflow.ts';
 
@@ -27,9 +28,6 @@ export interface Reporter {
   readonly withProgress: (workflow: Workflow) => Workflow;
 }
 
-/** A suggested gdf or AWS CLI command and its purpose. */
-export type SuggestedCommand = readonly [why: Advice, command: Advice];
-
 /** The result of a move, or the reason why it cannot continue. */
 export interface MoveResult {
   readonly outcome: 'moved' | 'planned' | 'held' | 'failed';
@@ -37,7 +35,7 @@ export interface MoveResult {
   /** The blocker alone, as a clause. */
   readonly cause?: string;
   /** The old cluster with the original ID, if the result suggests deleting it. */
-  readonly original?: Cluster | undefined;
+  readonly original?: Slot | undefined;
   readonly hasWarnings?: boolean;
   /** The page from the move's last run. */
   readonly page?: Page;
@@ -53,19 +51,6 @@ export const toBlockedMove = (cause: string, ...suggestions: readonly SuggestedC
   cause,
   suggestions,
 });
-
-/** Builds the commands for restarting a move or completing it step by step. */
-export const buildMoveCommands = ({ name, cache, to, request: { nodeType }, retryCommand }: Move) => {
-  const [region, clusterId] = [to.region, getIdIfAmbiguous(cache, to)];
-  return {
-    again: retryCommand ?? gdfCommand('restore', name, { fresh: true, region, nodeType }),
-    restore: (backup: string): Advice => gdfCommand('restore', name, { backup, region, clusterId, nodeType }),
-    existing: gdfCommand('restore', name, { existing: true, region, clusterId }),
-    compare: gdfCommand('restore', name, { existing: true, region, clusterId, dryRun: true }),
-    backups: gdfCommand('backups', name),
-    status: gdfCommand('status', name),
-  };
-};
 
 /** Describes a cluster by its Region, adding its ID if the Region has two clusters. */
 export const describeMoveLocation = ({ cache }: Pick<Move, 'cache'>, cluster: Cluster): string =>

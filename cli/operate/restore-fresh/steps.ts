@@ -1,11 +1,14 @@
-import { getIdIfAmbiguous, isSameCluster } from '../../../functions/backups/clusters.ts';
+import { isSameCluster } from '../../../functions/backups/clusters.ts';
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
+import { buildMoveCommands } from '../../../functions/backups/situation/commands.ts';
 import { advice } from '../../../functions/contract/advice.ts';
 import { BackupReport } from '../../../functions/contract/backup-run.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { RestoreReport, RestoreState, type StartedRestore } from '../../../functions/contract/restore.ts';
 import type { Session } from '../../aws/session.ts';
 import { buildBackupList } from '../../inspect/cache/backup-list.ts';
-import { findClusterView, findCurrentCluster, withUsableSpares } from '../../inspect/cache/cache-clusters.ts';
+import { findClusterView, findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
+import { getRequestClusterId } from '../../inspect/cache/cache-situation.ts';
 import { listStoredBackups } from '../../inspect/cache/list-stored-backups.ts';
 import { type CacheState, readCache } from '../../inspect/cache/read-cache.ts';
 import { formatForTerminal } from '../../output/format-advice.ts';
@@ -17,15 +20,7 @@ import { type FreshBackup, waitForCopy } from '../backup/wait-for-copy.ts';
 import { restoreWorkflow } from '../restore/restore-cache.ts';
 import { backUpNow } from './fresh-backup.ts';
 import { readPreviousHost } from './hosts.ts';
-import {
-  buildMoveCommands,
-  describeMoveLocation,
-  type Move,
-  type MoveResult,
-  type Reporter,
-  type SuggestedCommand,
-  toBlockedMove,
-} from './move.ts';
+import { describeMoveLocation, type Move, type MoveResult, type Reporter, toBlockedMove } from './move.ts';
 import { describeCompletedMove, describePlannedMove } from './move-lines.ts';
 import { findConflictingChange, findRestoreBlocker, findSourceBlocker, findUnreadableRegion } from './preconditions.ts';
 
@@ -218,7 +213,7 @@ export const buildRestoreInput = (
 ): Request => ({
   cache: name,
   ...request,
-  clusterId: getIdIfAmbiguous(withUsableSpares(cacheState), to),
+  clusterId: getRequestClusterId(cacheState, to),
   ...overrides,
 });
 

@@ -1,5 +1,5 @@
-import { wouldCutOver } from '../../../functions/backups/restore/follow-up-requests.ts';
 import { listAcceptedRisks } from '../../../functions/backups/restore/notes.ts';
+import { wouldCutOver } from '../../../functions/backups/restore/restore-result.ts';
 import type { RestoreReport } from '../../../functions/contract/restore.ts';
 
 /** The change that the user confirms. It comes from the dry run, so that the two cannot disagree. Pure. */

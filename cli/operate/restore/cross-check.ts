@@ -65,6 +65,7 @@ export const applyCrossCheck = (
       'With --keep-clients, the run only creates the cluster. --existing then moves the clients.',
     ],
     requests: [
+      // biome-ignore lint/plugin: It repeats the operator's request, without its cutover.
       { label: purpose, region, stateMachine: names.restore, input: { cache, ...request, keepClients: true } },
     ],
   };

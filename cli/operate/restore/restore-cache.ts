@@ -1,17 +1,17 @@
-import { lateRestoreMs } from '../../../functions/backups/advice/late-restore.ts';
 import { isWarning } from '../../../functions/backups/checks/findings.ts';
-import {
-  isBlockedOnlyByFindings,
-  wouldCutOver,
-  wouldDuplicateRestore,
-} from '../../../functions/backups/restore/follow-up-requests.ts';
 import {
   buildRestoreResultPage,
   dataNotVerifiedSummary,
   isHeldByIsolation,
   passedWithoutVerifyingData,
 } from '../../../functions/backups/restore/restore-pages.ts';
+import {
+  isBlockedOnlyByFindings,
+  wouldCutOver,
+  wouldDuplicateRestore,
+} from '../../../functions/backups/restore/restore-result.ts';
 import { describeTestCost } from '../../../functions/backups/restore/test-notes.ts';
+import { lateRestoreMs } from '../../../functions/backups/situation/late-restore.ts';
 import { type Advice, advice } from '../../../functions/contract/advice.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { names } from '../../../functions/contract/names.ts';
@@ -65,7 +65,7 @@ export const restoreCache = async (options: RunOptions, cacheName: string | unde
   const session = await openSession(options);
   const [name, cache] = resolveSingleCache(session.config, cacheName);
   const cacheState = test ? undefined : await withRecentWrites(session, await readCache(session, [name, cache]));
-  const region = chooseRestoreRegion(session, { name, cache, regions: cacheState?.regions ?? [] }, options);
+  const region = chooseRestoreRegion(session, cacheState ?? { name, cache, regions: [] }, options);
   const observation = cacheState && evaluateActiveCluster(cacheState);
   const writesLines = cacheState ? listWritesNotes(cacheState).flatMap(formatWritesLines) : [];
   const plan = {
@@ -242,7 +242,14 @@ export const restoreWorkflow: Workflow = {
     const report = parseLenient(RestoreReport, run.end.output);
     if (!report) return buildFailedRunPage(session, run, 'Backups');
     const { error, published } = parseLenient(RestoreState.pick({ error: true, published: true }), run.state) ?? {};
-    return buildRestoreResultPage(report, { execution: run.arn, error, published, config: session.config });
+    const { alternatives } = { ...parseLenient(RestoreState.pick({ restore: true }), run.state)?.restore.execution };
+    return buildRestoreResultPage(report, {
+      execution: run.arn,
+      error,
+      published,
+      alternatives,
+      config: session.config,
+    });
   },
 };
 

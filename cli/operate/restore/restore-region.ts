@@ -1,24 +1,27 @@
-import { describeSettingsToAdd } from '../../../functions/backups/checks/recovery-region.ts';
-import { getSiblingCluster, isSameCluster } from '../../../functions/backups/clusters.ts';
+import { isSameCluster } from '../../../functions/backups/clusters.ts';
+import { getTargetRegion, planRestores } from '../../../functions/backups/situation/plan.ts';
+import { describeSettingsToAdd } from '../../../functions/backups/situation/wording.ts';
 import {
   findBackedUpDatastore,
   getRecoveryRegion,
   isTestedInRegion,
   listCacheClusters,
 } from '../../../functions/contract/backup-clusters.ts';
-import { entersIsolatedNetwork } from '../../../functions/contract/isolation.ts';
 import type { Region } from '../../../functions/contract/region.ts';
+import { RestoreOptions } from '../../../functions/contract/restore.ts';
 import { truncateLine } from '../../../functions/contract/sanitise-line.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
-import { findCurrentCluster, listObservedClusters, withUsableSpares } from '../../inspect/cache/cache-clusters.ts';
+import { findCurrentCluster, listObservedClusters } from '../../inspect/cache/cache-clusters.ts';
+import { toSituation } from '../../inspect/cache/cache-situation.ts';
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
 import { gdf } from '../../output/programs.ts';
 import { requireRegionOf } from '../../output/require-one-of.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import type { RunOptions } from '../../runs/dry-run-then-run.ts';
 
-type CacheLocation = Pick<CacheState, 'name' | 'cache' | 'regions'>;
+/** A test reads nothing about the cache. */
+type CacheLocation = CacheState | (Pick<CacheState, 'name' | 'cache'> & { readonly regions: readonly [] });
 
 /** Chooses the Region in which a `restore` run starts. Throws `UsageError`. */
 export const chooseRestoreRegion = (session: Session, location: CacheLocation, options: RunOptions): Region => {
@@ -30,7 +33,7 @@ export const chooseRestoreRegion = (session: Session, location: CacheLocation, o
     throw new UsageError(`${region} is the home Region of ${name}: tests run in ${recoveryRegion}`);
   if (test) return region ?? recoveryRegion;
   if (existingClusters) return region ?? getDefaultCutoverRegion(session, location);
-  const selectedRegion = region ?? getDefaultRegion(location);
+  const selectedRegion = region ?? getDefaultRegion(location, options.request);
   if (cache.restore[selectedRegion]) return selectedRegion;
   const notConfiguredMessage = `no restore of ${name} is configured in ${selectedRegion}`;
   const otherRegionHint = `To restore it in ${recoveryRegion}, add --region ${recoveryRegion}`;
@@ -39,7 +42,8 @@ export const chooseRestoreRegion = (session: Session, location: CacheLocation, o
   const alternative =
     findCurrentCluster(location)?.region === selectedRegion
       ? otherRegionHint
-      : `To move clients to its cluster there, run: ${gdf} restore ${name} --existing --region ${selectedRegion}${session.flags}`;
+      : // biome-ignore lint/plugin: It corrects the operator's options.
+        `To move clients to its cluster there, run: ${gdf} restore ${name} --existing --region ${selectedRegion}${session.flags}`;
   throw new UsageError(
     `${notConfiguredMessage}. ${alternative}. To restore a backup in ${selectedRegion}, ${describeSettingsToAdd(name, cache)}`,
   );
@@ -83,29 +87,16 @@ const getDefaultCutoverRegion = ({ flags }: Session, location: CacheLocation): R
     .filter((cluster) => !isSameCluster(findCurrentCluster(location), cluster))
     .map(({ id }) => id);
   throw new UsageError(
+    // biome-ignore lint/plugin: It completes the operator's options.
     `${name} has several clusters that clients do not use (${unusedIds.join(', ')}). Specify one: ${gdf} restore ${name} --existing --cluster-id <id>${flags}`,
   );
 };
 
-/**
- * Chooses the clients' Region if it is reachable, and either has a spare or is the only alternative to an isolated
- * network. Otherwise chooses the other Region.
- */
-const getDefaultRegion = (location: CacheLocation): Region => {
-  const { cache, regions } = location;
-  const activeCluster = findCurrentCluster(location);
-  const otherRegion = getRecoveryRegion(cache, activeCluster?.region);
-  const activeRegion = regions.find(
-    ({ region, published }) => region === activeCluster?.region && published.outcome !== 'dark',
-  );
-  if (
-    activeCluster &&
-    activeRegion &&
-    activeRegion.cluster.outcome !== 'dark' &&
-    (getSiblingCluster(withUsableSpares(location), activeCluster) ||
-      (cache.restore[activeRegion.region] && entersIsolatedNetwork(cache, { to: otherRegion })))
-  )
-    return activeRegion.region;
-  // If the other Region is not configured for restores, a restore can still replace the cluster that clients use.
-  return cache.restore[otherRegion] ? otherRegion : (activeRegion?.region ?? otherRegion);
+/** Chooses the Region of the best restore, which is the one that pages and `gdf status` advise. */
+const getDefaultRegion = (location: CacheLocation, request: RunOptions['request']): Region => {
+  const { cache } = location;
+  const options = RestoreOptions.pick({ backup: true, empty: true }).safeParse(request).data ?? {};
+  const routes = 'now' in location ? planRestores(toSituation(location), options) : [];
+  const regions = [...routes.map(getTargetRegion), findCurrentCluster(location)?.region];
+  return regions.find((region) => region !== undefined && cache.restore[region]) ?? getRecoveryRegion(cache);
 };

@@ -5,7 +5,7 @@ import { advice } from '../../../functions/contract/advice.ts';
 import { type Cluster, getTestClusterId, listCacheClusters } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import { buildCleanupCommand } from '../../../functions/paging/pages/cleanup-command.ts';
+import { buildCleanupCommand } from '../../../functions/paging/pages/cluster-commands.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { getPublishedCluster } from '../../../functions/state/published-cluster.ts';
 import { findHighestEpochValue } from '../../../functions/state/published-parameter.ts';

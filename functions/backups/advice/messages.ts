@@ -1,14 +1,14 @@
 import { freeMemoryAdvice } from '../../advice/step-text.ts';
 import type { RestoreExecution } from '../../backup-ports.ts';
 import { type Advice, advice, runbookSection, withSeverity } from '../../contract/advice.ts';
-import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
+import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
 import type { Region } from '../../contract/region.ts';
 import { withoutRegion } from '../../problems/problem.ts';
 import { formatTime } from '../../shared/time.ts';
 import type { LocalCache } from '../cache-entry.ts';
-import type { CacheStep } from './next-step.ts';
+import { getIdSetting } from '../clusters.ts';
 
 /** Messages that pages, runs and gdf share. */
 
@@ -42,47 +42,6 @@ export const formatImportAdvice = (id: string): Advice =>
     advice`To keep ${id} in production, import it into Terraform or CloudFormation: ${runbookSection('Keep a restored cluster')}`,
   );
 
-/** The facts needed to describe a step. */
-export interface StepFacts {
-  readonly cache: Pick<BackedUpCache, 'kind'>;
-  readonly inUse: Cluster;
-  /** The cluster that a restore would create, or the cluster that blocks it. */
-  readonly target: Cluster;
-  readonly errorCode: string | undefined;
-  /** The Region in which someone stopped a restore. */
-  readonly stoppedIn: Region | undefined;
-  /** The clients' Region is not responding, so their cluster may still be working. */
-  readonly isClientRegionUnreachable: boolean;
-}
-
-/** Describes the next step in an outage. Pages and the terminal use the same text, and each adds its own commands. */
-export const describeCacheStep = (step: CacheStep, facts: StepFacts): string => {
-  const { cache, inUse, target, errorCode, stoppedIn = target.region } = facts;
-  const repair = `Repair the cluster in ${inUse.region}.`;
-  const restore = `restore the cache in ${target.region}`;
-  return {
-    EndRefusal: describeWriteErrorRemedy(errorCode, cache),
-    AwaitRun: 'Wait for the restore. You will be paged when it finishes.',
-    AwaitCluster: `Wait: ElastiCache is recreating the cluster in ${inUse.region}.`,
-    ChooseBackup: formatDeletionAdvice(inUse),
-    RestoreInPlace: `${formatOutageCondition(facts)}, restore the cache in ${inUse.region}, which requires deleting ${inUse.id}.`,
-    ReadRefuge: `${repair} ${target.region} could not be read, so it may be unable to take over.`,
-    ResumeRestore: `${formatOutageCondition(facts)}, resume the restore in ${stoppedIn}.`,
-    CompareClusters: `${formatOutageCondition(facts)}, first check what ${target.id} contains.`,
-    ConfigureRestore: `${repair} No restore is configured in ${target.region}.`,
-    ClearRefuge: `${formatOutageCondition(facts)}, ${restore}.`,
-    CorrectFindings: `${formatOutageCondition(facts)}, fix the problems that block a restore in ${target.region}, and then restore the cache.`,
-    Restore: `${formatOutageCondition(facts)}, ${restore}.`,
-  }[step];
-};
-
-/**
- * Returns the opening clause for steps that lose writes. A partition or a missing security group rule can cut off the
- * functions while the application still writes.
- */
-export const formatOutageCondition = ({ inUse, isClientRegionUnreachable }: StepFacts): string =>
-  `If your application is also failing and ${isClientRegionUnreachable ? inUse.region : 'the cluster'} does not recover soon`;
-
 /** Explains why the recovery Region pages an outage that the clients' Region can also page. */
 export const formatSecondPageNotice = (
   clientRegion: Region,
@@ -90,19 +49,12 @@ export const formatSecondPageNotice = (
 ): string =>
   `${mayBeLockout ? 'Clients may be unaffected. ' : ''}${clientRegion} should already have paged this outage. This page is sent in case that one reached no one.`;
 
-export const formatDeletionAdvice = ({ id, region }: Cluster): string =>
-  `Find out who deleted ${id} and why. Once the deletion has finished, restore a backup by name in ${region}.`;
-
-/** Even `--empty` needs a backup, for the cluster's settings. */
-export const formatRecreationAdvice = ({ id, region }: Cluster): string =>
-  `Find out who deleted ${id} and why. If neither Region has a backup, create an empty cluster with the same ID in ${region} once the deletion has finished.`;
-
 /** A new ID in Terraform or CloudFormation replaces the cluster, which looks like a deletion to the orchestrator. */
 export const formatReplacedClusterHint = (
   { name, cache }: Omit<LocalCache, 'localRegion'>,
   { id, region }: Cluster,
 ): string => {
-  const setting = getSpareId(cache, region) === id ? `restore.${region}.spare` : `replicationGroups.${region}`;
+  const setting = getIdSetting(cache, { id, region });
   return `If Terraform or CloudFormation has replaced ${id} with a cluster that has a different ID, your application may be working. In that case, set backups.${name}.${setting} to the new ID and deploy to both Regions. If you have retired the cache, remove it from the configuration, deploy, and resolve its incidents yourself.`;
 };
 
@@ -111,12 +63,6 @@ export const formatDrainedQueueHints = (name: string): readonly string[] => [
   'If the cache is a queue that has drained, restoring the older backup will rerun completed jobs.',
   `If it is normal for this cache to shrink this much, set backups.${name}.flushedOnPurpose.`,
 ];
-
-export const formatBlockingCluster = (id: string, status: string | undefined): string =>
-  `${id} is ${status}. A restore cannot start while it exists.`;
-
-export const formatUnreachableTargetAdvice = ({ from, to }: Record<'from' | 'to', Region>): string =>
-  `If your application cannot reach ${to}, restore the cache in ${from}.`;
 
 /** Explains a `WatchCaches` problem and what to do about it. The problem's name may end with the affected Region. */
 export const explainCacheProblem = (name: string): string =>

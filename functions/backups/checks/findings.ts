@@ -3,7 +3,7 @@ import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Deployment } from '../../contract/deployment.ts';
 import type { ActiveAlert } from '../../contract/journal.ts';
 import type { Manifest } from '../../contract/manifest.ts';
-import type { LastTests, RestoreFinding } from '../../contract/restore-checks.ts';
+import type { LastTests, RestoreCheck, RestoreFinding } from '../../contract/restore-checks.ts';
 import type { restoreFindings } from '../../problems/catalogue.ts';
 import { isBlocking, type Problem, toProblemName } from '../../problems/problem.ts';
 import { toSentence, withFullStop } from '../../shared/sentence.ts';
@@ -268,3 +268,18 @@ export const buildNoBackupFinding = (
     advice`A backup starts on deployment and after each cutover. If none appears, run: ${gdf(`backup ${name}`)}`,
   ),
 });
+
+/**
+ * The subjects of the findings about cluster IDs. They change with every cutover, so the results of an earlier check cannot be
+ * reused.
+ */
+export const recoveryRegionSubjects: readonly string[] = ['refuge', 'cluster'];
+
+/** Returns the last check's restore blockers that still apply during an outage. */
+export const listPersistentBlockers = (check: RestoreCheck | undefined): readonly RestoreFinding[] =>
+  (check?.findings ?? []).filter(
+    ({ reason, subject }) =>
+      reason === 'RestoreWouldFail' && ![...recoveryRegionSubjects, upgradeSubject].includes(subject),
+  );
+
+export const upgradeSubject = 'upgrade';

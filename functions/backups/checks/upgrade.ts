@@ -2,14 +2,13 @@ import type { Engine } from '../../contract/manifest.ts';
 import { isBlocking } from '../../problems/problem.ts';
 import { formatEngine } from '../restore/engine.ts';
 import type { Finding } from './findings.ts';
+import { upgradeSubject } from './findings.ts';
 
 /**
  * After an engine upgrade, ElastiCache may reject a restore with the new engine. The restore then falls back to the
  * backup's engine. The next backup, which often runs at night, removes that fallback, so the hourly check pages
  * immediately. Pure.
  */
-
-export const upgradeSubject = 'upgrade';
 
 export const isEngineBlocker = (finding: Finding): boolean =>
   isBlocking(finding) && ['versions', 'parameterGroup', 'userGroupEngine'].includes(finding.subject);

@@ -1,5 +1,5 @@
-import type { CompletedCacheMove } from '../watch/cache-pages.ts';
-import type { ObservedCacheOutage } from '../watch/observed-outage.ts';
+import type { CompletedCacheMove } from '../situation/after-cutover.ts';
+import type { Situation } from '../situation/situation.ts';
 
 /** With several caches, a pass collects the pages that may share an incident and sends them when it ends. */
 export interface PageBatch {
@@ -21,7 +21,7 @@ export interface DeferredOutage {
   readonly name: string;
   readonly downSince: string;
   readonly isTimeout: boolean;
-  readonly read: () => Promise<ObservedCacheOutage>;
+  readonly read: () => Promise<Situation>;
   /** Set if its page is due. */
   readonly send: SendPage | undefined;
 }

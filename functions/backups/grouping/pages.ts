@@ -1,24 +1,21 @@
-import { type Advice, advice, gdf, joinAdvice, machineName, withStatement } from '../../contract/advice.ts';
-import type { CacheContents } from '../../contract/backup-run.ts';
+import { type Advice, advice, gdf, withStatement } from '../../contract/advice.ts';
 import { mayHaveFixedHost } from '../../contract/fixed-host.ts';
 import { buildScopedKey, type GroupedIncident, getGroupedAlertKey } from '../../contract/grouped-incidents.ts';
-import type { Manifest } from '../../contract/manifest.ts';
-import type { PageCommand } from '../../contract/message.ts';
-import { names } from '../../contract/names.ts';
 import type { Page } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
-import { describeFailback } from '../../paging/lead/remaining-tasks.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
-import { buildWorkflowListLink } from '../../shared/console-link.ts';
 import { formatDuration } from '../../shared/time.ts';
-import type { CallResult } from '../../views.ts';
 import { formatKeyBound } from '../advice/expiry.ts';
 import { formatSecondPageNotice } from '../advice/messages.ts';
-import type { CacheStep } from '../advice/next-step.ts';
 import { getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
 import { getMissedCutoverRecovery } from '../recoveries.ts';
 import { formatKeyCount, hasFarFewerKeys } from '../restore/compare-clusters.ts';
-import type { CompletedCacheMove } from '../watch/cache-pages.ts';
+import type { CompletedCacheMove } from '../situation/after-cutover.ts';
+import { offerFailback, toCleanupPreview } from '../situation/after-cutover.ts';
+import { buildRestoreAllCommand } from '../situation/commands.ts';
+import { isRestorableIn } from '../situation/outage-advice.ts';
+import type { Situation } from '../situation/situation.ts';
+import { findLocalBackup } from '../watch/observed-outage.ts';
 
 /** The Region that sends the page, and the Region of the affected caches. For timeouts, they may be the same. */
 export interface RegionPair {
@@ -28,16 +25,9 @@ export interface RegionPair {
   readonly deployment: string | undefined;
 }
 
-export interface ListedCache {
-  readonly name: string;
-  readonly step: CacheStep;
-  /** The backup that a restore would use. */
-  readonly backup: CallResult<Pick<Manifest, 'dataFrom' | keyof CacheContents> | undefined> | undefined;
-}
-
 interface RegionOutage {
   readonly incident: GroupedIncident;
-  readonly caches: readonly ListedCache[];
+  readonly caches: readonly Situation[];
   readonly now: Date;
 }
 
@@ -46,7 +36,7 @@ export const isLocal = ({ localRegion, remoteRegion }: RegionPair): boolean => l
 /** The page for an unresponsive Region that hosts several caches. */
 export const buildRegionDownPage = (pair: RegionPair, { incident, caches, now }: RegionOutage): Page => {
   const { localRegion, remoteRegion } = pair;
-  const restorableCaches = caches.filter(isRestorable).map(({ name }) => name);
+  const restorableCaches = caches.filter((cache) => isRestorableIn(cache, localRegion)).map(({ name }) => name);
   return {
     ...getIncidentFields(pair, incident),
     kind: 'began',
@@ -104,9 +94,6 @@ export const buildRegionResolvedPage = (pair: RegionPair, incident: GroupedIncid
 export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly CompletedCacheMove[]): Page => {
   const { localRegion, remoteRegion } = pair;
   const isHome = moves.every((move) => getMissedCutoverRecovery(move) === 'cutover');
-  const failbackCaches = moves
-    .filter(({ cache }) => cache.home === localRegion && cache.restore[localRegion])
-    .map(({ name }) => name);
   return {
     kind: 'ledTo',
     datastore: undefined,
@@ -122,10 +109,10 @@ export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly Compl
       `If your application runs in ${remoteRegion}, keep its traffic there${isHome ? ' until you fail back' : ''}. In ${localRegion}, it writes to the old clusters until it gets the new hosts.`,
     ),
     facts: [
-      ...(failbackCaches.length > 0 ? [describeFailback(failbackCaches, localRegion)] : []),
+      ...offerFailback(moves),
       ...moves.map(formatKeyCounts),
       ...moves.filter(({ cache }) => mayHaveFixedHost(cache)).map(formatNewHost),
-      advice`Keys are not copied from the old clusters in ${localRegion}. To see whether they are still in use, run: ${gdfCommand('cleanup', [], { dryRun: true })}`,
+      advice`Keys are not copied from the old clusters in ${localRegion}. To see whether they are still in use, run: ${toCleanupPreview([])}`,
     ],
     opensIncident: true,
     resolvedBy: isHome ? 'cutover' : 'cleanup',
@@ -141,42 +128,27 @@ const getIncidentFields = (pair: RegionPair, { since }: GroupedIncident) =>
     runbookSections: [isLocal(pair) ? 'Restore a cache' : 'A lost Region'],
   }) satisfies Partial<Page>;
 
-/** If the backups could not be read, the restore will read them again. */
-const isRestorable = ({ step, backup }: ListedCache): boolean =>
-  step === 'Restore' && (backup?.outcome !== 'answered' || backup.value !== undefined);
-
-const formatCacheRow = (cache: ListedCache, context: { readonly localRegion: Region; readonly now: Date }): Advice => {
-  const { name, step } = cache;
-  if (step === 'AwaitRun') return `${name}: a restore is in progress.`;
+const formatCacheRow = (cache: Situation, context: { readonly localRegion: Region; readonly now: Date }): Advice => {
+  const { name, run } = cache;
+  if (run) return `${name}: a restore is in progress.`;
   const age = `${name}: ${describeBackupAge(cache, context)}.`;
-  return isRestorable(cache) ? age : advice`${age} Action is required before a restore: ${gdfCommand('status', name)}`;
+  return isRestorableIn(cache, context.localRegion)
+    ? age
+    : advice`${age} Action is required before a restore: ${gdfCommand('status', name)}`;
 };
 
 const describeBackupAge = (
-  { backup }: ListedCache,
+  situation: Situation,
   { localRegion, now }: { readonly localRegion: Region; readonly now: Date },
 ): string => {
-  if (backup?.outcome !== 'answered') return 'its backups could not be read';
+  const backup = findLocalBackup({ situation, localRegion });
+  if (typeof backup === 'string') return 'its backups could not be read';
   if (!backup.value) return `there is no good backup in ${localRegion}`;
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
   const bound = getRemainingKeysBound(backup.value, ageMs);
   const left = bound && isMostlyExpired(bound) ? `, and would recover ${formatKeyBound(bound)}` : '';
   return `the backup is ${formatDuration(ageMs)} old${left}`;
 };
-
-const buildRestoreAllCommand = (caches: readonly string[], region: Region): PageCommand => ({
-  label: 'To restore them, losing all writes since each backup (gdf shows the plan and asks for confirmation)',
-  purpose: 'Restore',
-  gdf: gdf(`restore --all --region ${region}`),
-  command: joinAdvice(
-    [
-      advice`Start one execution of the "${machineName(names.restore)}" state machine in ${region} for each line:`,
-      ...caches.map((cache) => JSON.stringify({ cache })),
-    ],
-    '\n',
-  ),
-  link: buildWorkflowListLink(region),
-});
 
 const formatKeyCounts = ({ name, previousCluster, used }: CompletedCacheMove): string =>
   `${name}: ${formatKeyCount(previousCluster)} ${formatKeyCount(used)}${hasFarFewerKeys(used, previousCluster) ? ` Do not delete ${previousCluster.id} yet.` : ''}`;

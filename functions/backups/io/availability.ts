@@ -12,8 +12,9 @@ import { getTargetHost } from '../../state/published-parameter.ts';
 import { buildPublishedTarget, type CheckedParameter } from '../../state/targets.ts';
 import { mayHaveLostShard } from '../advice/condition.ts';
 import type { LocalCache } from '../cache-entry.ts';
+import { isSameCluster } from '../clusters.ts';
 import { isClusterAbsent } from '../parameter/trust.ts';
-import type { CacheAvailability } from '../watch/observation.ts';
+import type { CacheAvailability, ClusterReading } from '../watch/observation.ts';
 import { classifyReads, getCacheSignals } from '../watch/signals.ts';
 import { withClusterCredentials } from './touch-cluster.ts';
 
@@ -21,6 +22,8 @@ export interface PublishedCache extends LocalCache {
   readonly parameter: PublishedEndpoint;
   /** Store the cluster's address, for use when its Region is not responding. */
   readonly storesAddress?: boolean;
+  /** The clusters that the caller has just read. */
+  readonly clusters?: readonly ClusterReading[];
 }
 
 /**
@@ -29,13 +32,16 @@ export interface PublishedCache extends LocalCache {
  */
 export const checkCacheAvailability = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
-  { localRegion, name, cache, parameter, storesAddress: storesHosts = false }: PublishedCache,
+  { localRegion, name, cache, parameter, storesAddress: storesHosts = false, clusters = [] }: PublishedCache,
 ): Promise<CacheAvailability> => {
   const clusterRegion = parameter.primaryRegion;
   const resolve = cache.dns === 'none' ? undefined : [cache.dns.record];
   const publishedCluster = getPublishedCluster(cache, parameter);
   const [cluster, clusterPorts] = [
-    ports.topology.readMember(clusterRegion, publishedCluster.id),
+    Promise.resolve(
+      clusters.find((each) => isSameCluster(each, publishedCluster))?.member ??
+        ports.topology.readMember(clusterRegion, publishedCluster.id),
+    ),
     withClusterCredentials(ports, publishedCluster),
   ];
   const checkedParameter = await verifyPublishedParameter(ports, {

@@ -1,5 +1,11 @@
 import type { BackupPorts } from '../../backup-ports.ts';
-import { type Cluster, getSpareId, isTestedInRegion, listClusterIdsInRegion } from '../../contract/backup-clusters.ts';
+import {
+  type Cluster,
+  findBackedUpDatastore,
+  getSpareId,
+  isTestedInRegion,
+  listClusterIdsInRegion,
+} from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
 import { metrics } from '../../contract/names.ts';
@@ -23,22 +29,26 @@ import {
   groupPersistentFindings,
   isFailedCheck,
   listPageableFindings,
+  recoveryRegionSubjects,
   toActiveAlerts,
   trackFindings,
   withPageTimes,
 } from '../checks/findings.ts';
 import { getFindingsCause, getFindingsStart } from '../checks/findings-cause.ts';
 import { buildFindingsPage, buildFindingsResolvedPage } from '../checks/findings-pages.ts';
-import { checkRecoveryRegionClusters, recoveryRegionSubjects } from '../checks/recovery-region.ts';
 import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
 import { getLastKnownState } from '../restore/last-known-state.ts';
 import { getUnprovenNodeType, toCurrentNodeType } from '../restore/node-types.ts';
 import { getScaledUpNodeType, listRetiredTypeWarnings } from '../restore/warnings.ts';
+import { listClusterFindings } from '../situation/readiness.ts';
+import { buildSituation, toActiveCluster } from '../situation/situation.ts';
+import { markUnreported } from '../situation/slots.ts';
 import { archiveRestoreRecords } from './lineage.ts';
 import { readBackups } from './read-backups.ts';
 import { checkRestorePassword, findRestoreBlockers } from './read-prerequisites.ts';
+import { readClusterFacts } from './read-situation.ts';
 import { readCurrentCluster } from './read-warnings.ts';
-import { hashRestoreSettings, readLastCheck, readLastKeyCount, readLastTests, saveLastCheck } from './records.ts';
+import { hashRestoreSettings, readLastCheck, readLastTests, saveLastCheck } from './records.ts';
 import { removeTestCluster } from './remove-test.ts';
 import { isCacheUntested } from './restore-test-record.ts';
 import { readReportedSpares } from './spares.ts';
@@ -107,7 +117,7 @@ export const checkRestoreReadiness = async (
     reusableCheck
       ? undefined
       : runHourlyCheck(ports, settings, { ...cacheEntry, parameter, inUse: isCopy ? undefined : inUse, previous }),
-    checkRecoveryRegion(ports, settings, { ...cacheEntry, published, isCopy }),
+    checkRecoveryRegion(ports, settings, { ...cacheEntry, published }),
     // Without a spare, a restore cannot run in the same Region as the active cluster.
     inUse.region === region && getSpareId(cache, region) === undefined
       ? []
@@ -221,26 +231,19 @@ const runHourlyCheck = async (
 
 interface RegionCheckInput extends CheckedCache {
   readonly published: PublishedResult;
-  readonly isCopy: boolean;
 }
 
 /** Checks whether this Region could host the next restore. */
 const checkRecoveryRegion = async (
   ports: RestoreReadinessPorts,
   settings: Settings,
-  { published, ...context }: RegionCheckInput,
+  { name, cache, published }: RegionCheckInput,
 ): Promise<readonly Finding[]> => {
-  const { name, cache } = context;
-  const { config: deployment, region } = settings;
+  const { config, region } = settings;
   const ids = listClusterIdsInRegion(cache, region);
-  const readSlot = async (id: string) => {
-    const cluster = await ports.clusters.read(id);
-    const cacheEntry = { localRegion: region, name, cache };
-    const count = cluster && (await attempt(() => readLastKeyCount(ports.journal, cacheEntry, id)));
-    return { id, cluster, lastKeyCount: valueOrUndefined(count) };
-  };
+  const cacheEntry = getBackedUpEntry(settings, name);
   const [readResult, reported, isUnproven] = await Promise.all([
-    attempt(() => Promise.all(ids.map(readSlot))),
+    attempt(() => Promise.all(ids.map((id) => readClusterFacts(ports, cacheEntry, { region, id })))),
     attempt(() => readReportedSpares(ports.journal, { name, cache })),
     isCacheUntested(ports, settings, name).catch(() => true),
   ]);
@@ -253,15 +256,18 @@ const checkRecoveryRegion = async (
     return [{ reason: 'NotChecked', subject: 'cluster', detail, todo: 'Start a dry run to find out.' }];
   }
   const parameter = valueOrUndefined(published);
-  return checkRecoveryRegionClusters({
-    ...context,
-    deployment,
-    region,
+  const situation = buildSituation({
+    config,
+    name,
+    cache,
+    sourceDatastore: findBackedUpDatastore(config, cache),
+    active: parameter && toActiveCluster(cache, parameter, { condition: 'unknown' }),
+    clusters: markUnreported(cache, valueOrUndefined(readResult) ?? [], valueOrUndefined(reported)),
+    regions: [],
     isUnproven,
-    inUse: parameter && getPublishedCluster(cache, parameter),
-    clusters: valueOrUndefined(readResult) ?? [],
-    reported: valueOrUndefined(reported),
+    now: ports.clock.now(),
   });
+  return listClusterFindings(situation, { region });
 };
 
 interface CheckUpdate extends Pick<CheckedCache, 'sharedIncidents'> {

@@ -6,7 +6,7 @@ import { buildLocalTarget } from '../../state/targets.ts';
 import type { LocalCache } from '../cache-entry.ts';
 import { hasOnlyInternalKeys } from '../contents.ts';
 import { isClusterAbsent } from '../parameter/trust.ts';
-import type { CountedCluster, CutoverComparison } from '../restore/compare-clusters.ts';
+import type { CountedCluster } from '../restore/compare-clusters.ts';
 
 interface CountInput extends LocalCache {
   /**
@@ -86,7 +86,7 @@ export const countSourceAndTargetKeys = async (
   ports: Parameters<typeof countKeys>[0],
   cacheEntry: LocalCache,
   move: Readonly<Record<'from' | 'to', Cluster>> & Pick<CountInput, 'passive'>,
-): Promise<Pick<CutoverComparison, 'from' | 'to'>> => {
+): Promise<Readonly<Record<'from' | 'to', CountedCluster>>> => {
   const [to, from] = await Promise.all([
     countKeys(ports, { ...cacheEntry, canary: true, passive: move.passive }, move.to),
     countKeys(ports, cacheEntry, move.from),

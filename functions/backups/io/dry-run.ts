@@ -16,6 +16,7 @@ import {
 import { downgradeUpgradeFinding } from '../checks/upgrade.ts';
 import { getUnprovenNodeType } from '../restore/node-types.ts';
 import { listNotes, type RestoreNote, toFindingNote, withNotes } from '../restore/notes.ts';
+import { isTaken } from '../situation/slots.ts';
 import type { RestoreObservation, RestorePorts } from './observe-restore.ts';
 import { checkRestorePassword, findRestoreBlockers } from './read-prerequisites.ts';
 import { checkDnsUpdatable, findNewerBackup } from './read-warnings.ts';
@@ -105,7 +106,9 @@ const checkResources = async (ports: RestorePorts, input: DryRunInput) => {
     attempt(() => readLastCheck(ports.journal, name)).then(valueOrUndefined),
   ]);
   // A run reuses the addresses of a cluster that it resumes or replaces.
-  const relevantBlockers = blockers.filter(({ subject }) => subject !== 'addresses' || restore.test || !facts.cluster);
+  const relevantBlockers = blockers.filter(
+    ({ subject }) => subject !== 'addresses' || restore.test || !isTaken(facts.slot),
+  );
   return [
     ...relevantBlockers.map(downgradeUpgradeFinding),
     ...getPasswordFindings(password, lastCheck?.findings ?? []),
@@ -124,7 +127,7 @@ const listUntestedFindings = (
     cache,
     region,
     settings: hashRestoreSettings(cache, region),
-    now: facts.now,
+    now: facts.situation.now,
   };
   return tests && isTestedInRegion(cache, region) && wouldRestore ? listRestoreTestFindings(tests, testContext) : [];
 };

@@ -1,52 +1,45 @@
 import type { WatchPorts } from '../../backup-ports.ts';
-import { type Cluster, getRecoveryRegion, getSpareId } from '../../contract/backup-clusters.ts';
+import { type Cluster, getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Outage } from '../../contract/journal.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { RemainingTasks } from '../../contract/recovery.ts';
-import type { Region } from '../../contract/region.ts';
 import { deferResolutions } from '../../paging/awaiting-services.ts';
 import { listOpenIncidents } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { recordOutagePage } from '../../paging/outage-log.ts';
 import type { SharedIncidents } from '../../paging/shared-incidents.ts';
 import type { CacheCheck } from '../../ports.ts';
+import { hasStaleDnsClients } from '../../publication/dns-advice.ts';
 import type { RecoveryCheck } from '../../recovery/plan-pages.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { updateClusterRecord } from '../../state/io/cluster-record.ts';
-import type { PublishedResult } from '../../state/observation.ts';
 import { getFirstCluster } from '../../state/published-cluster.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
 import type { CallResult } from '../../views.ts';
-import { getClusterCondition } from '../advice/condition.ts';
-import { discardIfSuperseded } from '../advice/next-step.ts';
-import {
-  chooseRestoreTarget,
-  findPendingCutover,
-  isClusterIdFree,
-  listRecoveryClusters,
-  listRestoreTargets,
-} from '../advice/restore-targets.ts';
+import { toClusterInUse } from '../advice/condition.ts';
 import type { LocalCache } from '../cache-entry.ts';
-import { listPersistentBlockers } from '../checks/recovery-region.ts';
-import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
-import { isSameCluster, isUsableStatus } from '../clusters.ts';
+import { toClusterId } from '../clusters.ts';
 import type { PageBatch, SendPage } from '../grouping/batch.ts';
-import { buildCacheMovedPage, type CompletedCacheMove, withJournalFailure } from '../watch/cache-pages.ts';
+import type { CompletedCacheMove } from '../situation/after-cutover.ts';
+import type { Situation } from '../situation/situation.ts';
+import { discardIfSuperseded } from '../situation/situation.ts';
+import { buildCacheMovedPage, withJournalFailure } from '../watch/cache-pages.ts';
 import { withPendingCount } from '../watch/cluster-record.ts';
 import { getExpectedLossKey } from '../watch/expected-loss.ts';
-import { isClientRegionUnreachable, type ObservedCacheOutage, type RecoveryOptions } from '../watch/observed-outage.ts';
+import { isClientRegionUnreachable, type ObservedCacheOutage } from '../watch/observed-outage.ts';
 import { buildCacheDownPage, buildCacheRecoveredPage } from '../watch/outage-pages.ts';
 import { isDeadInOtherRegion, mayHaveBeenPaged, type OutagePlan, planOutage } from '../watch/plan-outage.ts';
-import { countKeysWithoutWriting, countSourceAndTargetKeys } from './count-keys.ts';
+import { countSourceAndTargetKeys } from './count-keys.ts';
 import { checkForFinishedRestore } from './finished-restore.ts';
 import type { OutageMemory } from './outage-memory.ts';
-import { readBackups } from './read-backups.ts';
 import { readRemaining } from './read-remaining.ts';
-import { readLastCheck, toClusterRecordKey } from './records.ts';
+import type { PassFacts } from './read-situation.ts';
+import { maxReadMs, readSituation, withKeyCounts } from './read-situation.ts';
+import { toClusterRecordKey } from './records.ts';
 import { readRunningOrStoppedRestore } from './runs.ts';
 
 export interface WatchedCache extends LocalCache {
@@ -64,7 +57,8 @@ export interface WatchedCache extends LocalCache {
   readonly remaining?: Map<string, RecoveryCheck> | undefined;
 }
 
-type CheckResult = Pick<ObservedCacheOutage, 'availability' | 'inUse' | 'hasUnconfirmed'>;
+type CheckResult = Pick<ObservedCacheOutage, 'availability' | 'inUse' | 'hasUnconfirmed'> &
+  Pick<PassFacts, 'published' | 'clusters'>;
 
 /** Clients have moved from this Region's cluster, `localCluster`, to a cluster in the other Region. */
 interface CutoverContext {
@@ -147,16 +141,19 @@ const resolveUnrecordedIncident = (
 /** Sends the due page, or defers it to the batch if other caches may be down for the same reason. */
 const pageOutage = async (
   ports: WatchPorts,
-  facts: WatchedCache & Omit<ObservedCacheOutage, 'outage'>,
+  facts: WatchedCache & CheckResult & Pick<Situation, 'run' | 'stopped' | 'now'>,
   { to, page, escalation, movedAt }: OutagePlan & Pick<CutoverContext, 'movedAt'>,
 ): Promise<void> => {
   const { localRegion, name, inUse, availability, batch, memory } = facts;
-  const readOptions = async (): Promise<RecoveryOptions> => {
-    const backup = page?.topic === 'over' ? undefined : readLatestGoodBackup(ports, { ...facts, movedAt });
-    return { ...(await readClusters(ports, { ...facts, backup })), backup: await backup };
+  const read = async (): Promise<Situation> => {
+    const { condition, refusal } = toClusterInUse(inUse.region, availability);
+    const hasStaleClients = facts.hasUnconfirmed || hasStaleDnsClients(availability.dns);
+    const active = { ...toClusterId(inUse), condition, refusal, movedAt };
+    const situation = await readSituation(ports, { ...facts, active, hasStaleClients });
+    return page?.topic === 'over' ? situation : withKeyCounts(ports, situation, localRegion);
   };
-  const [options, tasks] = await Promise.all([
-    page && readOptions(),
+  const [situation, tasks] = await Promise.all([
+    page && read(),
     page?.topic === 'over' && !facts.run ? readTasks(ports, facts) : undefined,
   ]);
   const buildPage = page?.topic === 'over' ? buildCacheRecoveredPage : buildCacheDownPage;
@@ -167,13 +164,14 @@ const pageOutage = async (
   const expectedLossKey = mayContinue && isLocal ? getExpectedLossKey(to) : undefined;
   const send: SendPage | undefined =
     page &&
+    situation &&
     (({ isQuiet }) =>
       pageOnce(ports, {
         datastore: name,
         ...page,
         page: (outage) => {
           const draft = {
-            ...buildPage({ ...facts, ...options, outage, expectedLossKey, escalation, tasks }),
+            ...buildPage({ ...facts, situation, outage, expectedLossKey, escalation, tasks }),
             ...(isQuiet && { opensIncident: false }),
           };
           return memory?.getFailure(name) ? withJournalFailure(draft, facts) : draft;
@@ -185,8 +183,8 @@ const pageOutage = async (
   if (group && to?.downSince) {
     // A stopped restore or an escalation concerns only this cache, so its page is not deferred.
     const isDeferred = !page?.opensNewIncident && listOpenIncidents(to).length === 0;
-    const read = async () => ({ ...facts, ...(options ?? (await readOptions())), outage: to.since });
-    group.push({ name, downSince: to.downSince, isTimeout, read, send: isDeferred ? send : undefined });
+    const readOnce = async () => situation ?? read();
+    group.push({ name, downSince: to.downSince, isTimeout, read: readOnce, send: isDeferred ? send : undefined });
     if (isDeferred) return;
   }
   await send?.({ isQuiet: false });
@@ -209,7 +207,7 @@ const readTasks = (ports: WatchPorts, { config, localRegion, name }: WatchedCach
  */
 export const pageWithoutParameter = async (
   ports: WatchPorts,
-  { published, ...watchedCache }: WatchedCache & { readonly published: ReadonlyMap<Region, PublishedResult> },
+  { published, clusters, ...watchedCache }: WatchedCache & Pick<PassFacts, 'published' | 'clusters'>,
 ): Promise<void> => {
   const { localRegion, cache } = watchedCache;
   const otherRegion = getRecoveryRegion(cache, localRegion);
@@ -220,79 +218,11 @@ export const pageWithoutParameter = async (
   const availability = { state: 'unknown', detail, isRegionUnresponsive, isAuthRejected: false } as const;
   await pageAvailability(ports, watchedCache, {
     availability,
+    published,
+    clusters,
     inUse: getFirstCluster(cache, otherRegion),
     localCluster: getFirstCluster(cache, localRegion),
   });
-};
-
-/** A page without the backup's age is better than a late page. */
-const maxReadMs = 5000;
-
-/** Reads the backup that a restore in this Region would use. Never rejects. */
-export const readLatestGoodBackup = (
-  ports: WatchPorts,
-  { config, localRegion, name, inUse, movedAt }: WatchedCache & Pick<CutoverContext, 'inUse' | 'movedAt'>,
-): Promise<RecoveryOptions['backup']> => {
-  const latestBackup = attempt(async () => {
-    const backups = await readBackups(ports, { config, region: localRegion }, name);
-    return findLatestGoodBackup(
-      markAbandonedClusterBackups(backups, { primaryRegion: inUse.region, promotedAt: movedAt }),
-    )?.manifest;
-  });
-  const timeout = ports.clock
-    .sleep(maxReadMs)
-    .then(() => ({ outcome: 'unknown', detail: 'the request timed out' }) as const);
-  return Promise.race([latestBackup, timeout]);
-};
-
-/**
- * Reads the cache's clusters. If the restore target cannot be read, the page still suggests a restore, because the run
- * will read it again.
- */
-const readClusters = async (
-  ports: WatchPorts,
-  {
-    localRegion,
-    name,
-    cache,
-    inUse,
-    availability,
-    backup,
-  }: LocalCache & CheckResult & { readonly backup: Promise<RecoveryOptions['backup']> | undefined },
-): Promise<RecoveryOptions> => {
-  const read = async (cluster: Cluster) => ({
-    ...cluster,
-    view: await attempt(() => ports.clusters.read(cluster.id, cluster.region)),
-  });
-  const isUnseen = isClientRegionUnreachable({ localRegion, inUse, availability });
-  const [targets, recoveryClusters, used] = await Promise.all([
-    Promise.all(listRestoreTargets(cache, { ...inUse, condition: getClusterCondition(availability) }).map(read)),
-    Promise.all((getSpareId(cache, inUse.region) && !isUnseen ? listRecoveryClusters(cache, inUse) : []).map(read)),
-    isUnseen ? undefined : read(inUse),
-  ]);
-  const latestBackup = valueOrUndefined(await backup)?.backup;
-  const { view, ...restoreTarget } =
-    findPendingCutover(targets, { cache, from: inUse.region, latestBackup }) ?? chooseRestoreTarget(targets);
-  const unused = valueOrUndefined(view);
-  // A cluster with that ID may belong to someone else, in which case it must not get a test write.
-  const isManagedCluster =
-    unused?.backup !== undefined || isSameCluster(restoreTarget, getFirstCluster(cache, cache.home));
-  const canary = isManagedCluster && unused?.globalReplicationGroupId === undefined;
-  const keyCount = isUsableStatus(unused?.status)
-    ? await countKeysWithoutWriting(ports, { localRegion, name, cache, canary }, restoreTarget)
-    : undefined;
-  // Only the target's own Region knows what would block a restore.
-  const check =
-    restoreTarget.region === localRegion ? await attempt(() => readLastCheck(ports.journal, name)) : undefined;
-  return {
-    used: used?.view,
-    restoreTarget,
-    unused,
-    countedCluster: keyCount,
-    blockers: listPersistentBlockers(valueOrUndefined(check)),
-    isTargetUnreachable: view.outcome === 'dark',
-    hasFreeIdInOtherRegion: recoveryClusters.some(isClusterIdFree),
-  };
 };
 
 /**

@@ -6,11 +6,9 @@ import {
   listSpareClusters,
 } from '../../contract/backup-clusters.ts';
 import type { Execution } from '../../contract/execution.ts';
-import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import { getClusterKind } from '../../contract/kinds.ts';
-import { emptyOrigin } from '../../contract/lineage.ts';
 import type { RestoreRequest } from '../../contract/restore.ts';
-import type { LastTests, RestoreCheck, RestoreFinding } from '../../contract/restore-checks.ts';
+import type { LastTests, RestoreFinding } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { hasStaleDnsClients } from '../../publication/dns-advice.ts';
 import { attempt, attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
@@ -18,20 +16,29 @@ import { readParameterHistory } from '../../state/io/parameter-history.ts';
 import { readPublished } from '../../state/io/read-published.ts';
 import { getOwnerExecutionArn } from '../../state/lock.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
-import { type BackedUpEntry, findDatastoreByCluster, getBackedUpEntry } from '../cache-entry.ts';
-import { chooseBackup, markAbandonedClusterBackups, type StoredBackup } from '../choose-backup.ts';
-import { getConfiguredClusterId, getIdIfSpare, isSameCluster, toCluster } from '../clusters.ts';
-import { type Candidate, chooseCluster } from '../restore/choose-cluster.ts';
+import type { LocalCache } from '../cache-entry.ts';
+import { type BackedUpEntry, getBackedUpEntry } from '../cache-entry.ts';
+import { listPersistentBlockers } from '../checks/findings.ts';
+import { markAbandonedClusterBackups } from '../choose-backup.ts';
+import { isSameCluster, toCluster } from '../clusters.ts';
+import type { CountedCluster } from '../restore/compare-clusters.ts';
 import { findDepartureTime } from '../restore/compare-clusters.ts';
 import { getEmptyRestoreTime } from '../restore/empty.ts';
 import { getLastKnownState } from '../restore/last-known-state.ts';
 import type { RestoreContext } from '../restore/restore-context.ts';
+import { chooseSlot } from '../situation/choose-slot.ts';
+import type { Situation, SituationFacts } from '../situation/situation.ts';
+import { buildSituation, getSlot } from '../situation/situation.ts';
+import type { ClusterFacts, Slot } from '../situation/slots.ts';
+import { isCutoverTarget, markUnreported } from '../situation/slots.ts';
+import type { CachedParameters } from '../watch/observation.ts';
 import { countKeys, countSourceAndTargetKeys } from './count-keys.ts';
 import { readBackups } from './read-backups.ts';
 import type { ClientStatus } from './read-clients.ts';
 import { readClients } from './read-clients.ts';
+import { readClusterFacts } from './read-situation.ts';
 import { readCurrentCluster } from './read-warnings.ts';
-import { readLastCheck, readLastKeyCount, readLastTests } from './records.ts';
+import { readLastCheck, readLastTests } from './records.ts';
 import { recoverLostParameter } from './recover-parameter.ts';
 import { isCacheUntested } from './restore-test-record.ts';
 import { readRuns } from './runs.ts';
@@ -77,9 +84,9 @@ export const observeRestore = async (
   const cacheEntry = getBackedUpEntry(settings, originalRequest.cache);
   const { localRegion: region, name, cache } = cacheEntry;
   const testId = getTestClusterId(settings.config, name);
-  const [location, storedValues, testCluster, backups, tests, runs, isUnproven, check, incident] = await Promise.all([
+  const [location, clusters, testCluster, backups, tests, runs, isUnproven, lastCheck, incident] = await Promise.all([
     cacheEntry.kind === 'cache' ? findClients(ports, cacheEntry) : undefined,
-    readCandidates(ports, cacheEntry),
+    Promise.all(listClusterIdsInRegion(cache, region).map((id) => readClusterFacts(ports, cacheEntry, { region, id }))),
     originalRequest.test ? ports.clusters.read(testId) : undefined,
     // A cutover does not need a backup, so an S3 failure must not block it.
     readBackups(ports, settings, name).catch((error: unknown) =>
@@ -89,7 +96,7 @@ export const observeRestore = async (
     readRuns(ports.restores, { name, regions: originalRequest.test ? [] : Object.keys(cache.replicationGroups) }),
     isCacheUntested(ports, settings, name).catch(() => true),
     // A restore does not depend on the journal.
-    attemptOrUnknown(() => readLastCheck(ports.journal, name)).then(valueOrUndefined),
+    attemptOrUnknown(() => readLastCheck(ports.journal, name)),
     attemptOrUnknown(() => ports.journal.readIncident(name)).then(valueOrUndefined),
   ]);
   const clients = location?.clients;
@@ -100,63 +107,50 @@ export const observeRestore = async (
     ({ arn, startedAt }) =>
       arn !== getOwnerExecutionArn(execution.id) && Date.parse(startedAt) < Date.parse(execution.startedAt),
   );
-  const backup = chooseBackup(storedBackups, request.backup);
-  const withClientLocation = (entry: StoredCandidate): Candidate =>
-    toCandidate(entry, { subject: cacheEntry, ...location });
-  const candidates = [withClientLocation(storedValues[0]), ...storedValues.slice(1).map(withClientLocation)] as const;
-  const selectedCluster = chooseCluster({
-    request,
-    candidates,
-    backup: request.empty ? emptyOrigin : 'none' in backup ? undefined : backup.name,
-    isUnpublished: clients?.parameter === undefined,
-    isEarlierRestoreRunning: run?.region === region,
-  });
-  const servingRegion = clients?.inUse.condition === 'served' ? clients.inUse.region : undefined;
-  const facts: RestoreContext = {
-    deployment: settings.config,
-    request,
-    emptySince: emptyStartedAt,
-    region,
-    replicationGroupId: selectedCluster.id,
-    backups: storedBackups,
-    cluster: selectedCluster.cluster,
-    isUsed: selectedCluster.isUsed,
-    lastKeyCount: selectedCluster.lastKeyCount,
-    ...(candidates.length > 1 && { candidates, isAmbiguous: selectedCluster.isAmbiguous }),
-    ...(clients &&
-      (await readClusterRelation(ports, {
-        subject: cacheEntry,
-        request,
-        clients,
-        chosen: selectedCluster,
-        backups: storedBackups,
-        check,
-      }))),
-    ...(getClusterKind(settings.config, { region, id: selectedCluster.id }) === 'node' && { isStandaloneNodeId: true }),
-    globalDatastore:
-      findDatastoreByCluster(settings.config, { region, id: selectedCluster.id }) ??
-      selectedCluster.cluster?.globalReplicationGroupId,
+  const check = valueOrUndefined(lastCheck);
+  const facts: SituationFacts = {
+    config: settings.config,
+    name,
+    cache,
     sourceDatastore: cacheEntry.kind === 'copy' ? cacheEntry.datastore : undefined,
+    ...toClientFacts(cacheEntry, location, clusters),
+    regions: [{ region, backups: { value: storedBackups }, findings: { value: listPersistentBlockers(check) } }],
     run,
     isUnproven,
-    test: request.test
-      ? { id: testId, cluster: testCluster, isOutage: clients !== undefined && !servingRegion }
-      : undefined,
-    servingRegion,
     now: ports.clock.now(),
   };
+  const chosen = chooseSlot(buildSituation(facts), region, request);
+  const { counts, leftAt, present } = await readRelation(ports, {
+    subject: cacheEntry,
+    request,
+    clients,
+    chosen,
+    facts,
+  });
+  const situation = withContents(buildSituation(facts), { counts, chosen: { ...chosen, leftAt } });
   return {
     subject: cacheEntry,
-    facts,
+    facts: {
+      situation,
+      request,
+      emptySince: emptyStartedAt,
+      slot: { ...chosen, ...getSlot(situation, chosen) },
+      backups: storedBackups,
+      present: clients && getLastKnownState(present, { check, backups: storedBackups }),
+      isStandaloneNodeId: getClusterKind(settings.config, chosen) === 'node',
+      test: request.test ? { id: testId, cluster: testCluster } : undefined,
+      staleParameter: clients?.staleParameter,
+    },
     clients,
     tests,
     lastFindings: check?.findings ?? [],
-    downSince: servingRegion ? undefined : incident?.outage?.downSince,
+    downSince: clients?.inUse.condition === 'served' ? undefined : incident?.outage?.downSince,
   };
 };
 
 interface ClientLocation {
   readonly clients: ClientStatus;
+  readonly published: CachedParameters['published'];
   /** The spares that the other Region recognises. */
   readonly reported: readonly Cluster[];
 }
@@ -168,92 +162,89 @@ const findClients = async (ports: RestorePorts, cacheEntry: BackedUpEntry): Prom
     readClients(ports, parameters),
     findReportedSpares(ports, parameters),
   ]);
-  return { clients, reported };
+  return { clients, reported, published: parameters.published };
 };
 
-type StoredCandidate = Pick<Candidate, 'id' | 'cluster' | 'isUsed' | 'lastKeyCount'>;
-
-const readCandidates = (
-  ports: RestorePorts,
-  cacheEntry: BackedUpEntry,
-): Promise<readonly [StoredCandidate, ...StoredCandidate[]]> => {
-  const { localRegion, cache } = cacheEntry;
-  const readCandidate = async (id: string): Promise<StoredCandidate> => {
-    const cluster = await ports.clusters.read(id);
-    const count = cluster && (await attempt(() => readLastKeyCount(ports.journal, cacheEntry, id)));
-    const isUsed = count?.outcome === 'answered' ? count.value !== undefined : undefined;
-    return { id, cluster, isUsed, lastKeyCount: valueOrUndefined(count) };
-  };
-  return Promise.all([
-    readCandidate(getConfiguredClusterId(cache, localRegion)),
-    ...listClusterIdsInRegion(cache, localRegion).slice(1).map(readCandidate),
-  ]);
-};
-
-const toCandidate = (
-  stored: StoredCandidate,
-  {
-    subject: { localRegion, cache },
-    clients,
-    reported = [],
-  }: Partial<ClientLocation> & { readonly subject: BackedUpEntry },
-): Candidate => {
-  const cluster = { region: localRegion, id: stored.id };
-  const isPublishedCluster = isSameCluster(
-    clients?.parameter && getPublishedCluster(cache, clients.parameter),
-    cluster,
-  );
-  const isReported = reported.some((entry) => isSameCluster(entry, cluster));
+/** A run trusts one parameter, and treats any other as suspect. A datastore's copy has neither clients nor spares to report. */
+const toClientFacts = (
+  { cache }: LocalCache,
+  location: ClientLocation | undefined,
+  localClusters: readonly ClusterFacts[],
+): Pick<SituationFacts, 'active' | 'clusters' | 'published' | 'hasStaleClients' | 'suspectRegion'> => {
+  const { clients, reported = [], published } = { ...location };
+  const trusted = clients?.parameter && getPublishedCluster(cache, clients.parameter);
+  const clusters = markUnreported(cache, localClusters, trusted ? [...reported, trusted] : reported).map((cluster) => ({
+    ...cluster,
+    isPublished: isSameCluster(trusted, cluster),
+  }));
+  if (!clients) return { active: undefined, clusters };
+  const { inUse, parameter, staleParameter, dns } = clients;
   return {
-    ...stored,
-    isPublishedCluster,
-    isUnknown: getIdIfSpare(cache, cluster) !== undefined && !isPublishedCluster && !isReported,
+    active: { ...toCluster(cache, inUse), condition: inUse.condition, refusal: inUse.refusal, isAssumed: !parameter },
+    clusters,
+    published,
+    hasStaleClients: hasStaleDnsClients(dns),
+    suspectRegion: staleParameter?.parameter.primaryRegion,
   };
 };
 
 interface ChoiceContext {
   readonly subject: BackedUpEntry;
   readonly request: RestoreRequest;
-  readonly clients: ClientStatus;
-  readonly chosen: Candidate;
-  readonly backups: readonly StoredBackup[];
-  readonly check: RestoreCheck | undefined;
+  readonly clients: ClientStatus | undefined;
+  readonly chosen: Slot;
+  readonly facts: SituationFacts;
 }
 
-/** Determines how the chosen cluster relates to the cluster that clients use. */
-const readClusterRelation = async (
-  ports: RestorePorts,
-  { subject: cacheEntry, request, clients, chosen: selectedCluster, backups: storedBackups, check }: ChoiceContext,
-): Promise<Partial<RestoreContext>> => {
+/** Reads how the chosen cluster relates to the cluster that clients use. */
+const readRelation = async (ports: RestorePorts, context: ChoiceContext) => {
+  const { subject: cacheEntry, request, clients, chosen } = context;
+  if (!clients) return { counts: [], leftAt: undefined, present: {} };
   const { localRegion, name, cache } = cacheEntry;
-  const { parameter, inUse, staleParameter, dns } = clients;
-  const [from, to] = [toCluster(cache, inUse), { region: localRegion, id: selectedCluster.id }];
-  const isPublished = isSameCluster(from, to);
-  const isLocalParameterStale = !isPublished && selectedCluster.isPublishedCluster;
-  const isCutover = request.existing === true && !isPublished;
-  const isOldCluster = selectedCluster.isUsed && !isPublished && !isCutover && !request.test;
+  const { parameter, inUse } = clients;
+  const from = toCluster(cache, inUse);
+  const isCutover = request.existing === true && !chosen.isActive;
   // Only a Region that can restore the cache has permission to read its nodes.
   const mayCreateCluster = !request.existing && cache.restore[localRegion] !== undefined;
-  const [sides, parameterHistory, present, oldCluster] = await Promise.all([
-    isCutover ? countSourceAndTargetKeys(ports, cacheEntry, { from, to, passive: request.dryRun }) : undefined,
+  const [counts, earlierVersions, present] = await Promise.all([
+    isCutover
+      ? countSourceAndTargetKeys(ports, cacheEntry, { from, to: chosen, passive: request.dryRun }).then(
+          Object.values<CountedCluster>,
+        )
+      : countIfInTheWay(ports, context),
     // With two clusters, the relevant cutover is the one in which clients left the target cluster.
     isCutover && listSpareClusters(cache).length > 0 ? readParameterHistory(ports, localRegion, name) : [],
     mayCreateCluster && inUse.condition !== 'unseen' ? readCurrentCluster(ports, from) : {},
-    isOldCluster ? countKeys(ports, { ...cacheEntry, passive: request.dryRun }, to) : undefined,
   ]);
+  const isLocalParameterStale = chosen.isPublished && !chosen.isActive;
+  // The first publication has not moved any clients.
+  const hasLeft = parameter && !isLocalParameterStale && (parameter.epoch.counter > 1 || isCutover);
   return {
-    isPublished,
-    oldCluster,
-    isIsolated: !request.test && entersIsolatedNetwork(cache, { from: from.region, to: localRegion }),
-    isSiblingActive: !isPublished && from.region === localRegion,
-    promotedAt:
-      // The first publication has not moved any clients.
-      isLocalParameterStale || !parameter || (parameter.epoch.counter === 1 && !isCutover)
-        ? undefined
-        : findDepartureTime(to, { cache, parameter, earlierVersions: parameterHistory }),
-    mayHaveClients: isLocalParameterStale || hasStaleDnsClients(dns),
-    staleParameter,
-    sides,
-    present: getLastKnownState(present, { check, backups: storedBackups }),
+    counts,
+    present,
+    leftAt: hasLeft ? findDepartureTime(chosen, { cache, parameter, earlierVersions }) : undefined,
   };
 };
+
+/**
+ * Counts the keys in a cluster that a restore would replace or reuse. A real run checks a cluster that it reuses in a
+ * later step, which gives a new one time to respond.
+ */
+const countIfInTheWay = async (
+  ports: RestorePorts,
+  { subject, request, chosen, facts }: ChoiceContext,
+): Promise<readonly CountedCluster[]> => {
+  const isNeeded = !request.test && isCutoverTarget(chosen) && (chosen.hasHadClients || (request.dryRun && !facts.run));
+  return isNeeded ? [await countKeys(ports, { ...subject, passive: request.dryRun }, chosen)] : [];
+};
+
+const withContents = (
+  situation: Situation,
+  { counts, chosen }: { readonly counts: readonly CountedCluster[]; readonly chosen: Slot },
+): Situation => ({
+  ...situation,
+  slots: situation.slots.map((slot) => ({
+    ...(isSameCluster(chosen, slot) ? chosen : slot),
+    contents: counts.find((count) => isSameCluster(count, slot)),
+  })),
+});

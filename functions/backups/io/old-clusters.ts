@@ -10,10 +10,11 @@ import { readClusterRecord } from '../../state/io/cluster-record.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
 import type { LocalCache } from '../cache-entry.ts';
 import { isSameCluster } from '../clusters.ts';
-import { findOldClusterProblem, keepOldClusterProblem, type OldCluster } from '../old-clusters/advice.ts';
 import { evaluateOldCluster, getDeadlines, historyMs, isOldCluster } from '../old-clusters/writes.ts';
 import { isClusterAbsent } from '../parameter/trust.ts';
-import { hasHadClients, isAwaitingCutover } from '../watch/cluster-record.ts';
+import type { OldCluster } from '../situation/old-cluster.ts';
+import { findOldClusterProblem, keepOldClusterProblem } from '../situation/old-cluster.ts';
+import { toClusterHistory } from '../situation/slots.ts';
 import type { ClusterReading } from '../watch/observation.ts';
 import { type CompletedCachePass, hasUnconfirmedParameter } from '../watch/plan-problems.ts';
 import { toClusterRecordKey } from './records.ts';
@@ -88,8 +89,7 @@ const readWithTimeout = (
 
 const readIfOld: typeof readWithTimeout = async (ports, cacheEntry, cluster) => {
   const record = await readClusterRecord(ports.journal, toClusterRecordKey(cacheEntry, cluster.id));
-  const history = { hasHadClients: hasHadClients(record), isAwaitingCutover: isAwaitingCutover(record) };
-  if (!isOldCluster(cacheEntry.cache, { ...cluster, ...history })) return undefined;
+  if (!isOldCluster(cacheEntry.cache, cluster, toClusterHistory(record))) return undefined;
   return readOldCluster(ports, { ...cacheEntry, services: await readServices(ports, cacheEntry) }, cluster);
 };
 

@@ -12,10 +12,8 @@ import {
   buildRegionResolvedPage,
   buildTimeoutsPage,
   isLocal,
-  type ListedCache,
   type RegionPair,
 } from '../grouping/pages.ts';
-import { getCacheOutageStep } from '../watch/outage-pages.ts';
 
 type BatchPorts = Pick<BackupPorts, 'clock' | 'journal' | 'log' | 'pager'>;
 
@@ -74,7 +72,7 @@ const pageOutages = async (ports: BatchPorts, scope: Scope, outages: readonly De
   const unreachable = outages.map((entry) => ({ ...entry, isDue: entry.send !== undefined }));
   const incident = findGroupedIncident(unreachable, { open, now });
   if (!incident) return false;
-  const caches = await Promise.all(outages.map(readListedCache));
+  const caches = await Promise.all(outages.map(({ read }) => read()));
   const buildPage = outages.some(({ isTimeout }) => isTimeout) ? buildTimeoutsPage : buildRegionDownPage;
   return (await ports.pager.page(buildPage(scope, { incident, caches, now }))) !== 'NotPaged';
 };
@@ -99,9 +97,4 @@ const resolveEndedIncidents = async (
   const current = { recorded: new Map(Object.entries(recordedOutages)), unreachable: outages.map(({ name }) => name) };
   const endedIncidents = open.filter((incident) => isIncidentResolved(incident, current));
   for (const incident of endedIncidents) await ports.pager.page(buildRegionResolvedPage(scope, incident));
-};
-
-const readListedCache = async ({ name, read }: DeferredOutage): Promise<ListedCache> => {
-  const observation = await read();
-  return { name, step: getCacheOutageStep(observation), backup: observation.backup };
 };

@@ -1,16 +1,22 @@
 import type { BackupPorts } from '../../backup-ports.ts';
-import { getRecoveryRegion, listCacheClusters } from '../../contract/backup-clusters.ts';
+import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { RemainingTasks } from '../../contract/recovery.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { isOngoing } from '../../paging/outage-log.ts';
+import { listCompanions } from '../../placement/split-services.ts';
 import type { Ports } from '../../ports.ts';
 import { listFailoverBlockers } from '../../problems/active-alerts.ts';
 import { trackRecoveries } from '../../recovery/io/track.ts';
-import { listRemaining } from '../../recovery/remaining.ts';
+import { standbyFaults } from '../../recovery/remaining.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { getBackedUpCache, getBackedUpEntry, listRegionCaches } from '../cache-entry.ts';
-import { findLatestGoodBackup, findSuspectReason, markAbandonedClusterBackups } from '../choose-backup.ts';
-import { readBackups } from './read-backups.ts';
+import { findSuspectReason } from '../choose-backup.ts';
+import { getValue } from '../situation/known.ts';
+import { isKeptAway, listCacheTasks } from '../situation/remaining.ts';
+import type { SituationFacts } from '../situation/situation.ts';
+import { buildSituation, toActiveCluster } from '../situation/situation.ts';
+import { readAllClusters, readLocalBackups } from './read-situation.ts';
 import { readLastPublished } from './records.ts';
 
 type RemainingPorts = Pick<BackupPorts, 'clock' | 'clusters' | 'functions' | 'journal' | 'objects'>;
@@ -37,33 +43,44 @@ export const trackCacheRecoveries = (
       .flatMap(([name]) => (getBackedUpEntry(settings, name).kind === 'cache' ? name : []));
     const allFacts = await Promise.all(names.map((name) => readFacts(ports, settings, name)));
     // `gdf move` leaves its clusters inactive until all of them are ready.
-    const isMoving = allFacts.some(({ clusters }) =>
-      clusters.some(({ view }) => valueOrUndefined(view)?.status === 'creating'),
-    );
+    const isMoving = allFacts.some((facts) => buildSituation(facts).slots.some(({ state }) => state === 'creating'));
     const checks = allFacts.map(async (facts) => {
       // S3 bills each request, and a backup alone does not begin a list.
-      const isNeeded = !isMoving && (tracked.includes(facts.name) || listRemaining(facts) !== undefined);
+      const isNeeded = !isMoving && (tracked.includes(facts.name) || listTasks(facts) !== undefined);
       return [facts.name, { tasks: isNeeded ? await listWithEvidence(ports, settings, facts) : undefined }] as const;
     });
     return new Map(await Promise.all(checks));
   });
 
-type Facts = Awaited<ReturnType<typeof readFacts>>;
+interface Facts extends SituationFacts {
+  readonly parameter: PublishedEndpoint | undefined;
+  readonly isDown: boolean;
+}
 
-const readFacts = async ({ clock, clusters, journal }: RemainingPorts, { config }: RegionSettings, name: string) => {
+/** Reads what needs no request to S3. */
+const readFacts = async (ports: RemainingPorts, { config, region }: RegionSettings, name: string): Promise<Facts> => {
   const cache = getBackedUpCache(config, name);
-  const [parameter, { outage }, ...views] = await Promise.all([
-    readLastPublished(journal, name),
-    journal.readIncident(name),
-    ...listCacheClusters(cache).map(async ({ region, id }) => ({
-      region,
-      id,
-      view: await attempt(() => clusters.read(id, region)),
-    })),
+  const [parameter, { outage }, clusters] = await Promise.all([
+    readLastPublished(ports.journal, name),
+    ports.journal.readIncident(name),
+    readAllClusters(ports, { localRegion: region, name, cache }),
   ]);
-  const isSettled = parameter !== undefined && !(outage && isOngoing(outage));
-  const now = clock.now().getTime();
-  return { name, cache, parameter, isSettled, now, clusters: views, lastGoodBackup: undefined, isDataAtRisk: false };
+  const active = parameter && toActiveCluster(cache, parameter, { condition: 'served' });
+  const isDown = outage !== undefined && isOngoing(outage);
+  return { config, name, cache, parameter, active, isDown, clusters, regions: [], now: ports.clock.now() };
+};
+
+const listTasks = (facts: Facts): RemainingTasks =>
+  facts.parameter && !facts.isDown ? listCacheTasks(buildSituation(facts)) : undefined;
+
+const withBackups = async (ports: RemainingPorts, { config, region }: RegionSettings, facts: Facts): Promise<Facts> => {
+  const { backups, isUnproven } = await readLocalBackups(
+    ports,
+    { ...facts, config, localRegion: region },
+    facts.active,
+  );
+  const mayHaveLostKeys = findSuspectReason(getValue(backups) ?? [], facts.parameter) !== undefined;
+  return { ...facts, regions: [{ region, backups }], isUnproven, mayHaveLostKeys };
 };
 
 const listWithEvidence = async (
@@ -71,15 +88,37 @@ const listWithEvidence = async (
   settings: RegionSettings,
   facts: Facts,
 ): Promise<RemainingTasks> => {
-  const [backups = [], isWritten] = await Promise.all([
-    attempt(() => readBackups(ports, settings, facts.name)).then(valueOrUndefined),
-    listRemaining(facts)?.length ? hasOldClusterInUse(ports, settings, facts) : false,
+  const tasks = listTasks(facts) ?? [];
+  const [allFacts, isWritten, blockedCompanions] = await Promise.all([
+    withBackups(ports, settings, facts),
+    tasks.length > 0 && hasOldClusterInUse(ports, settings, facts),
+    tasks.some(({ kind }) => kind === 'failback') ? readBlockedCompanions(ports, settings, facts) : [],
   ]);
-  return listRemaining({
-    ...facts,
-    lastGoodBackup: findLatestGoodBackup(markAbandonedClusterBackups(backups, facts.parameter))?.manifest,
-    isDataAtRisk: isWritten || findSuspectReason(backups, facts.parameter) !== undefined,
-  });
+  // An operator must first deal with the clients that still write to an inactive cluster.
+  return isWritten ? undefined : listTasks({ ...allFacts, blockedCompanions });
+};
+
+/** Lists the caches that would keep this one from failing back. What cannot be read is left to the move's dry run. */
+const readBlockedCompanions = async (
+  ports: RemainingPorts,
+  settings: RegionSettings,
+  { name, cache: { home } }: Facts,
+): Promise<readonly string[]> => {
+  const isBlocked = async (companion: string): Promise<boolean> => {
+    if (!Object.hasOwn(settings.config.datastores, companion))
+      return isKeptAway(
+        buildSituation(await withBackups(ports, settings, await readFacts(ports, settings, companion))),
+        home,
+      );
+    const [{ outage }, blockers] = await Promise.all([
+      ports.journal.readIncident(companion),
+      ports.functions.listFailoverBlockers(home, companion),
+    ]);
+    return outage?.replaced === home || blockers.some(({ reason }) => standbyFaults.includes(reason));
+  };
+  const companions = listCompanions(settings.config, name, home);
+  const results = await Promise.all(companions.map((companion) => attempt(() => isBlocked(companion))));
+  return companions.filter((_, index) => valueOrUndefined(results[index]));
 };
 
 /** If the other Region does not respond, the task's dry run finds the writes. */

@@ -13,7 +13,6 @@ import type { LocalCache } from '../cache-entry.ts';
 import { getBackedUpCache } from '../cache-entry.ts';
 import { getIdIfSpare } from '../clusters.ts';
 import { isDefaultTest } from '../recoveries.ts';
-import { getLastKeyCount } from '../watch/cluster-record.ts';
 
 /** The keys of a cache's journal records. They contain a space, so they cannot collide with an execution name. */
 const keys = { tests: 'last tests', check: 'last check', published: 'last published' };
@@ -75,13 +74,6 @@ export const toClusterRecordKey = ({ localRegion: region, name, cache }: LocalCa
  */
 export const readLosses = async (journal: Journal, key: ClusterRecordKey): Promise<readonly KeyLoss[]> =>
   (await readClusterRecord(journal, key)).losses ?? [];
-
-/** Reads the last key count of the cluster that currently has this ID, if it has had clients. */
-export const readLastKeyCount = async (
-  journal: Journal,
-  cacheEntry: LocalCache,
-  id: string,
-): Promise<number | undefined> => getLastKeyCount(await readClusterRecord(journal, toClusterRecordKey(cacheEntry, id)));
 
 /** Hashes the settings that a test has verified. `warmUp`, `testSchedule` and `spare` do not affect a test. */
 export const hashRestoreSettings = ({ restore, access, network }: BackedUpCache, region: string): string => {

@@ -50,6 +50,7 @@ export const removeTestCluster = async (
       reason: 'TestClusterLeft',
       subject: 'testCluster',
       detail,
+      // biome-ignore lint/plugin: A test cluster is none of the cache's clusters.
       todo: `Delete it: ${formatAwsCommand(buildDeleteCommand({ region, id, kind: cluster.kind }))}`,
     },
   ];

@@ -7,21 +7,24 @@ import { buildDataLossPage, type Rollback } from '../../paging/pages/outage.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { openClusterRecord, readClusterRecord, updateClusterRecord } from '../../state/io/cluster-record.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
-import { getClusterCondition } from '../advice/condition.ts';
-import { adviseRollback } from '../advice/rollback.ts';
+import { getClusterCondition, isClusterDown } from '../advice/condition.ts';
 import type { LocalCache } from '../cache-entry.ts';
-import { isSameCluster } from '../clusters.ts';
+import { isSameCluster, isUsableStatus, toClusterId } from '../clusters.ts';
 import { isClusterAbsent } from '../parameter/trust.ts';
-import { isEmpty } from '../restore/compare-clusters.ts';
+import { holdsNothing } from '../restore/compare-clusters.ts';
+import { adviseRollback } from '../situation/key-loss.ts';
+import { getValue } from '../situation/known.ts';
+import { getRegionFacts } from '../situation/situation.ts';
 import { buildClusterReturnedPage } from '../watch/cache-pages.ts';
-import { applyContentsCheck, applyReplacement, withPendingCount } from '../watch/cluster-record.ts';
+import { applyContentsCheck, applyReplacement, hasHadClients, withPendingCount } from '../watch/cluster-record.ts';
 import { findIncidentExpectingLoss } from '../watch/expected-loss.ts';
 import type { CacheAvailability } from '../watch/observation.ts';
 import { listPendingLosses, markLossPaged, type PendingLoss, withUnsavedCheck } from '../watch/pending-losses.ts';
 import { type CompletedCachePass, hasUnconfirmedParameter, markUnconfirmed } from '../watch/plan-problems.ts';
 import { countKeys } from './count-keys.ts';
 import { getMovedAt } from './lineage.ts';
-import { readCutover, readLatestGoodBackup, recordPendingCount, type WatchedCache } from './notify.ts';
+import { readCutover, recordPendingCount, type WatchedCache } from './notify.ts';
+import { readSituation } from './read-situation.ts';
 import { toClusterRecordKey } from './records.ts';
 import { readRuns } from './runs.ts';
 import { withClusterCredentials } from './touch-cluster.ts';
@@ -44,10 +47,26 @@ export const watchClusters = async (
       );
     else if (isSameCluster(pass.inUse, { region, id })) {
       if (condition === 'dead') await recordPendingCount(ports, cacheEntry, { id, isPending: true });
-    } else if (condition === 'served' && !hasUnconfirmedParameter(pass))
+    } else if (isClusterDown(condition) && isUsableStatus(status))
+      await recordOutageCheck(ports, cacheEntry, { region, id });
+    else if (condition === 'served' && !hasUnconfirmedParameter(pass))
       await pageReturnedCluster(ports, cacheEntry, { localCluster: { region, id }, inUse: pass.inUse });
   }
 };
+
+/**
+ * Records whether one of the cache's unused clusters responds during an outage. gdf cannot connect to a cluster, and would
+ * otherwise advise a cutover that the page rules out. Never rejects.
+ */
+const recordOutageCheck = (ports: WatchPorts, cacheEntry: LocalCache, cluster: Cluster): Promise<unknown> =>
+  attempt(() =>
+    updateClusterRecord(ports.journal, toClusterRecordKey(cacheEntry, cluster.id), async (record) => {
+      if (!record.restored && !hasHadClients(record)) return record;
+      const { count, isUnresponsive } = await countKeys(ports, { ...cacheEntry, passive: true }, cluster);
+      const outageCheck = { at: ports.clock.now().toISOString(), keys: valueOrUndefined(count)?.keys };
+      return isUnresponsive || count.outcome === 'answered' ? { ...record, outageCheck } : record;
+    }),
+  );
 
 /** Pages once if a cluster was not responding when clients left it, and turns out to have data. */
 const pageReturnedCluster = async (
@@ -59,7 +78,7 @@ const pageReturnedCluster = async (
   if (!(await readClusterRecord(ports.journal, key)).isCountPending) return;
   const oldCluster = await countKeys(ports, cacheEntry, cutover.localCluster);
   if (oldCluster.count.outcome !== 'answered') return;
-  const move = isEmpty(oldCluster) ? undefined : await readCutover(ports, cacheEntry, cutover);
+  const move = holdsNothing(oldCluster) ? undefined : await readCutover(ports, cacheEntry, cutover);
   if (move && move.previousCluster.count.outcome !== 'answered') return;
   if (move) await ports.pager.page(buildClusterReturnedPage(move));
   await updateClusterRecord(ports.journal, key, (record) => withPendingCount(record, false));
@@ -168,14 +187,17 @@ const sendLossPage = async (
 const readRollback = async (
   ports: WatchPorts,
   cacheEntry: WatchedCache,
-  { localCluster: inUse, parameter, clusters, now }: CheckedPass,
+  { localCluster, parameter, published, clusters, availability }: CheckedPass,
 ): Promise<Rollback | undefined> => {
-  const { name, cache } = cacheEntry;
-  const [backup, [run]] = await Promise.all([
-    readLatestGoodBackup(ports, { ...cacheEntry, inUse, movedAt: parameter?.promotedAt }),
+  const { name, cache, localRegion } = cacheEntry;
+  const active = {
+    ...toClusterId(localCluster),
+    condition: getClusterCondition(availability),
+    movedAt: parameter?.promotedAt,
+  };
+  const [situation, [run]] = await Promise.all([
+    readSituation(ports, { ...cacheEntry, active, published, clusters }),
     readRuns(ports.restores, { name, regions: Object.keys(cache.restore) }),
   ]);
-  if (backup?.outcome !== 'answered') return undefined;
-  const freeIds = clusters.filter(({ member }) => isClusterAbsent(member));
-  return adviseRollback({ name, cache, inUse, freeIds, backup: backup.value, run, now });
+  return getValue(getRegionFacts(situation, localRegion).backups) && adviseRollback({ ...situation, run });
 };

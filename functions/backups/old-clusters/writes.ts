@@ -7,26 +7,20 @@ import { maxRolloutMs } from '../../restart/rollout.ts';
 import type { RegionServices } from '../../restart/service-state.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { hourMs, minuteMs } from '../../shared/time.ts';
-import { getFirstCluster } from '../../state/published-cluster.ts';
-import { isSameCluster } from '../clusters.ts';
+import type { ClusterHistory } from '../situation/slots.ts';
+import { isOriginalId } from '../situation/slots.ts';
 
 /**
  * Decides whether clients still write to a cluster that a cutover has replaced. `WatchCaches` and gdf share these rules.
  * All times are Unix timestamps in milliseconds.
  */
 
-interface InactiveCluster extends Cluster {
-  readonly hasHadClients: boolean;
-  /** A restore has created it, and clients have not been moved to it yet. */
-  readonly isAwaitingCutover: boolean;
-}
-
 /**
  * A cluster that never had clients may belong to someone else. The original ID is the exception: a pipeline may have
  * recreated that cluster, with the host that applications still have.
  */
-export const isOldCluster = (cache: BackedUpCache, cluster: InactiveCluster): boolean =>
-  cluster.hasHadClients || (!cluster.isAwaitingCutover && isSameCluster(getFirstCluster(cache, cache.home), cluster));
+export const isOldCluster = (cache: BackedUpCache, cluster: Cluster, history: ClusterHistory | undefined): boolean =>
+  history?.lastKeyCount !== undefined || (!history?.restored && isOriginalId(cache, cluster));
 
 /** An hourly job must keep its incident open, rather than open one every hour. */
 const idleAfterMs = 2 * hourMs;

@@ -7,7 +7,7 @@ import type { RestoreContext } from './restore-context.ts';
 /** Returns the notes to read before restoring a backup. */
 export const getBackupNotes = (
   manifest: Manifest,
-  { now, test, request, backups, promotedAt = '' }: RestoreContext,
+  { situation: { now }, slot: { leftAt = '' }, test, request, backups }: RestoreContext,
 ): readonly RestoreNote[] => {
   const { backup, dataFrom, doubt } = manifest;
   const ageMs = now.getTime() - Date.parse(dataFrom);
@@ -15,7 +15,7 @@ export const getBackupNotes = (
     { code: 'BackupAge', backup, dataFrom, ageMs, isDryRun: request.dryRun === true },
     !test && { code: 'LaterWrites' },
     // Clients may have been moved to an existing cluster, whose data the backup never had.
-    !test && promotedAt > dataFrom && { code: 'OtherCluster' },
+    !test && leftAt > dataFrom && { code: 'OtherCluster' },
     getKeysNote(manifest, ageMs),
     !test && backups.some((later) => hasShrunkSince(manifest, later)) && { code: 'DrainedQueue', cache: request.cache },
     doubt !== undefined && { code: 'SuspectBackup', reason: doubt },

@@ -42,13 +42,13 @@ export const formatLastKeyCount = (id: string, keys: number | undefined): readon
       ];
 
 /** Whether a cluster is known to have fewer than half as many keys as another. */
-export const hasFarFewerKeys = (cluster: CountedCluster, other: CountedCluster): boolean => {
+export const hasFarFewerKeys = (cluster: Partial<CountedCluster>, other: Partial<CountedCluster>): boolean => {
   const [count, otherCount] = [valueOrUndefined(cluster.count), valueOrUndefined(other.count)];
   if (!count || !otherCount || otherCount.isEmpty) return false;
   return count.isEmpty || isUnderHalf(count.keys, otherCount.keys);
 };
 
-export const isEmpty = ({ count }: CountedCluster): boolean => count.outcome === 'answered' && count.value.isEmpty;
+export const holdsNothing = ({ count }: CountedCluster): boolean => count.outcome === 'answered' && count.value.isEmpty;
 
 export const isUnderHalf = (keys: number, otherKeys: number): boolean => keys * 2 < otherKeys;
 
@@ -125,12 +125,13 @@ export const formatNewerBackupNotes = (backup: Manifest | undefined, dataFrom: s
  * The backup that follows a cutover is slightly newer than the cluster that clients left, which is not a reason to
  * avoid that cluster.
  */
-export const isMuchNewer = (backup: Manifest, dataFrom: string): boolean =>
+const isMuchNewer = (backup: Manifest, dataFrom: string): boolean =>
   Date.parse(backup.dataFrom) - Date.parse(dataFrom) > hourMs;
 
 export interface CutoverComparison {
-  readonly from: CountedCluster;
-  readonly to: CountedCluster;
+  /** A count is absent if nobody has tried to take it. */
+  readonly from: Cluster & Partial<CountedCluster>;
+  readonly to: Cluster & Partial<CountedCluster>;
   /** The latest backup, which substitutes for a cluster that cannot be counted. */
   readonly backup: Manifest | undefined;
   /** The backup that the `to` cluster was restored from. */
@@ -152,8 +153,8 @@ export const describeCutoverRisk = (comparison: CutoverComparison): string | und
 
 const findKeyCountRisk = ({ from, to, backup, origin }: CutoverComparison): string | undefined => {
   const keys = valueOrUndefined(to.count)?.keys;
-  if (keys === undefined) return `the contents of ${to.id} are unknown`;
-  if (from.count.outcome === 'answered')
+  if (keys === undefined) return to.count && `the contents of ${to.id} are unknown`;
+  if (from.count?.outcome === 'answered')
     return hasFarFewerKeys(to, from) ? `${to.id} holds ${lessThanHalfText} as many keys as ${from.id}` : undefined;
   if (backup?.keys === undefined) return undefined;
   // A new restore of the same backup would also be missing the expired keys.
@@ -172,11 +173,11 @@ const findRollbackRisk = ({ to, rollbackBackup }: CutoverComparison): string | u
 
 /** The passwords are known to differ only if one cluster accepts what the other rejects. */
 const findPasswordRisk = ({ from, to }: CutoverComparison): string | undefined =>
-  to.count.outcome === 'answered' && from.count.outcome !== 'answered' && from.count.code === 'WRONGPASS'
+  to.count?.outcome === 'answered' && from.count?.outcome !== 'answered' && from.count?.code === 'WRONGPASS'
     ? `${to.id} has a different password from ${from.id}, so it may reject the clients`
     : undefined;
 
 const findAgeRisk = ({ from, to, backup, dataFrom }: CutoverComparison): string | undefined =>
-  from.count.outcome !== 'answered' && backup && dataFrom !== undefined && isMuchNewer(backup, dataFrom)
+  from.count?.outcome !== 'answered' && backup && dataFrom !== undefined && isMuchNewer(backup, dataFrom)
     ? `${to.id} is missing the writes to other clusters since ${formatDateTime(dataFrom)}, while the backup ${backup.backup} includes them up to ${formatDateTime(backup.dataFrom)}`
     : undefined;

@@ -1,4 +1,3 @@
-import type { ClusterView } from '../../backup-ports.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { RestoreRequest, StartedRestore } from '../../contract/restore.ts';
 import type { CompleteBackup, StoredBackup } from '../choose-backup.ts';
@@ -20,7 +19,10 @@ export const chooseSettingsBackup = (backups: readonly StoredBackup[]): Complete
  * state, so a request that does not specify a backup also creates an empty cluster. Undefined for any other request, or
  * if a good backup exists but is missing a file.
  */
-export const getEmptyRestoreTime = (request: RestoreRequest, backups: readonly StoredBackup[]): string | undefined =>
+export const getEmptyRestoreTime = (
+  request: Omit<RestoreRequest, 'cache'>,
+  backups: readonly StoredBackup[],
+): string | undefined =>
   request.backup !== undefined ||
   request.empty ||
   request.existing ||
@@ -34,10 +36,6 @@ export const getClusterOrigin = ({
   empty,
   manifest,
 }: Pick<StartedRestore, 'empty' | 'manifest'>): string | undefined => (empty ? emptyOrigin : manifest?.backup);
-
-/** Returns the options that a request needs to resume with a cluster that is being created. */
-export const getResumeOptions = (cluster: Pick<ClusterView, 'backup'> | undefined): Pick<StartedRestore, 'empty'> =>
-  cluster?.backup === emptyOrigin ? { empty: true } : {};
 
 /** Describes a cluster's origin, for use after "restored" or "created". */
 export const describeOrigin = (origin: string | undefined): string =>

@@ -1,3 +1,4 @@
+// biome-ignore-all lint/plugin: A run offers to delete only the cluster that it has just created, and that has no clients.
 import type { ClusterView } from '../../backup-ports.ts';
 import { aws, formatAwsCommand } from '../../contract/advice.ts';
 import { BackupNotLoaded, RestoreFailed } from '../../contract/errors.ts';
@@ -6,8 +7,9 @@ import type { ClusterCheck, RestoreState, StartedRestore } from '../../contract/
 import type { ShardReading } from '../../contract/touch.ts';
 import { describeCommandFailure } from '../../shared/redis-errors.ts';
 import type { CallResult } from '../../views.ts';
-import { hasOnlyInternalKeys } from '../contents.ts';
+import { countPersistentKeys, hasOnlyInternalKeys } from '../contents.ts';
 import { buildDeleteCommand } from '../deletion.ts';
+import { isUnderHalf } from './compare-clusters.ts';
 import { describeOrigin, getClusterOrigin } from './empty.ts';
 
 type Run = Pick<StartedRestore, 'test' | 'region' | 'replicationGroupId' | 'kind' | 'execution' | 'manifest' | 'empty'>;
@@ -111,10 +113,8 @@ export const evaluateRestoredShards = (
     const nextStep = getMissingKeysAdvice(run, { isUnused, deleteIt: 'Unless you move clients to it, delete it' });
     throw new BackupNotLoaded(`${id} is empty, although its backup has a key that never expires. ${nextStep}`);
   }
-  // If the manifest does not say how many keys have a TTL, all of them may have expired.
-  const { keys: backupKeys = 0, expiring = backupKeys } = { ...manifest };
-  const persistentKeys = backupKeys - expiring;
-  if (keys * 2 < persistentKeys)
+  const [backupKeys, persistentKeys] = [manifest?.keys ?? 0, countPersistentKeys(manifest)];
+  if (isUnderHalf(keys, persistentKeys))
     throw new RestoreFailed(
       `${id} has ${keys} keys, but its backup has ${persistentKeys} that never expire. ${getMissingKeysAdvice(run, { isUnused })}`,
     );

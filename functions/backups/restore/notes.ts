@@ -12,7 +12,7 @@ import { formatKeyBound } from '../advice/expiry.ts';
 import { formatDrainedQueueHints } from '../advice/messages.ts';
 import { formatRestoreFinding } from '../checks/findings.ts';
 import { formatUntestedWarning } from '../checks/restore-test-status.ts';
-import { describeUnreportedSpare } from './choose-cluster.ts';
+import { describeUnreportedSpare } from '../clusters.ts';
 import { formatMissingWrites } from './compare-clusters.ts';
 import { formatLimits } from './warnings.ts';
 
@@ -282,7 +282,9 @@ const wordings = {
     ({ region, startedAt, execution }) =>
       `Another restore started in ${region} at ${formatTime(startedAt)} (execution ${execution}).`,
   ),
-  UnreportedSpare: define({ severity: 'warning' }, { id: text }, (spare) => toSentence(describeUnreportedSpare(spare))),
+  UnreportedSpare: define({ severity: 'warning' }, { id: text }, (spare) =>
+    toSentence(`${describeUnreportedSpare(spare)}. Deploy the same configuration there`),
+  ),
   ParameterUnconfirmed: define(
     { severity: 'warning' },
     { reason: text },

@@ -12,6 +12,7 @@ import { findBackedUpDatastore } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
 import { listPrivateZoneWarnings } from '../../contract/isolation.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
+import type { PageRequest } from '../../contract/message.ts';
 import type { PageMove } from '../../contract/page.ts';
 import type { CachePublishResult, RestoreReport, StartedRestore } from '../../contract/restore.ts';
 import type { CaughtError } from '../../contract/run-state.ts';
@@ -28,21 +29,19 @@ import { describeWriteErrorRemedy, formatImportAdvice, formatPartitionWarning } 
 import { isWarning } from '../checks/findings.ts';
 import { shortTtlHint } from '../checks/restore-test-status.ts';
 import { formatClusterLocation } from '../clusters.ts';
+import { listFollowUpCommands, listFollowUpRequests, listOldClusterDryRuns } from '../situation/follow-up.ts';
+import { buildRollbackAdvice } from '../situation/rollback-advice.ts';
 import { findCreateRemedy } from './create-errors.ts';
-import type { RestoreResult } from './follow-up-requests.ts';
+import { findReportedTimeout, listReportNotes } from './notes.ts';
+import type { RestoreResult } from './restore-result.ts';
 import {
   isAwaitingRequestedCutover,
   isBlockedOnlyByFindings,
   isInClientsRegion,
-  listFollowUpCommands,
-  listFollowUpRequests,
-  listOldClusterDryRuns,
   mayBePlannedMove,
   wouldCutOver,
   wouldDuplicateRestore,
-} from './follow-up-requests.ts';
-import { findReportedTimeout, listReportNotes } from './notes.ts';
-import { buildRollbackAdvice } from './rollback-advice.ts';
+} from './restore-result.ts';
 
 const runbookSections = ['Restore a cache'] as const;
 const rollbackSections = ['Go back to an earlier backup'] as const;
@@ -83,13 +82,14 @@ export interface RestoreRun {
   /** The error that ended the run. */
   readonly error: CaughtError | undefined;
   readonly published?: CachePublishResult | undefined;
+  readonly alternatives?: readonly PageRequest[] | undefined;
   readonly config: Config;
 }
 
 /** The page for the result of a restore, its dry run or a test. */
 export const buildRestoreResultPage = (
   report: RestoreReport,
-  { execution, error, published, config }: RestoreRun,
+  { execution, error, published, alternatives = [], config }: RestoreRun,
 ): Page => {
   const configured = config.backups?.[report.cache];
   const { cache, region, outcome, obstacles, asked, degraded } = report;
@@ -105,6 +105,7 @@ export const buildRestoreResultPage = (
     configured,
     isDown,
     errorCode: published?.refusal,
+    alternatives,
   };
   const rollback = report.isInPlace && configured && buildRollbackAdvice(report, configured);
   const requests = listFollowUpRequests(result);

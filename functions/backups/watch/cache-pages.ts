@@ -1,44 +1,23 @@
 import { advice, withStatement } from '../../contract/advice.ts';
 import type { ClientGroup } from '../../contract/availability.ts';
-import { type Cluster, getRecoveryRegion, getSpareId, listCacheClusters } from '../../contract/backup-clusters.ts';
+import { type Cluster, getRecoveryRegion, listCacheClusters } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { listEcsServices } from '../../contract/ecs-services.ts';
-import { entersIsolatedNetwork } from '../../contract/isolation.ts';
-import type { PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Availability } from '../../health/availability.ts';
 import type { AlertKey } from '../../paging/incidents.ts';
-import { describeFailback } from '../../paging/lead/remaining-tasks.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { hasDeclaredPath } from '../../placement/network-path.ts';
 import { withFullStop } from '../../shared/sentence.ts';
-import { buildCutoverRequest, cutoverRiskCaveat } from '../advice/requests.ts';
 import type { LocalCache } from '../cache-entry.ts';
-import { describeSettingsToAdd } from '../checks/recovery-region.ts';
 import { getConfiguredClusterId } from '../clusters.ts';
 import type { SuspectParameter } from '../parameter/trust.ts';
 import { describeSuspectParameter } from '../parameter/trust.ts';
 import { getMissedCutoverRecovery } from '../recoveries.ts';
-import { type CountedCluster, formatKeyCount, hasFarFewerKeys } from '../restore/compare-clusters.ts';
+import type { CompletedCacheMove } from '../situation/after-cutover.ts';
+import { buildMoveAllClientsRequest, compareClusters } from '../situation/after-cutover.ts';
 import type { CachedParameters } from './observation.ts';
-
-export interface CompletedCacheMove extends LocalCache {
-  /** This Region's cluster, and the one that clients use now. */
-  readonly previousCluster: CountedCluster;
-  readonly used: CountedCluster;
-  /** The host in the parameter. */
-  readonly host?: string | undefined;
-  /**
-   * The active cluster was created without data. That may have been long ago, so it does not prove that `left` is
-   * obsolete.
-   */
-  readonly isEmptied?: boolean | undefined;
-  /** The time of the cutover, if this Region detected it late. The operator who made it may no longer be available. */
-  readonly missedAt?: string | undefined;
-  /** The open incidents of the outage that the cutover ends. */
-  readonly open: readonly AlertKey[];
-}
 
 /** The page for clients that have moved from this Region's cluster to another Region's. */
 export const buildCacheMovedPage = ({
@@ -86,62 +65,6 @@ export const buildClusterReturnedPage = (move: CompletedCacheMove): Page => {
     move: { stage: 'past', to: used.region },
     ...compareClusters(move),
   };
-};
-
-const compareClusters = ({
-  name,
-  cache,
-  localRegion,
-  previousCluster,
-  used,
-  isEmptied,
-}: Omit<CompletedCacheMove, 'open'>): Pick<Page, 'action' | 'facts' | 'requests'> => ({
-  action: hasFarFewerKeys(used, previousCluster)
-    ? `${isEmptied ? `Keep ${previousCluster.id} if you may still need its keys` : `Do not delete ${previousCluster.id} yet`}: it holds far more keys than the cluster that clients use.`
-    : `Decide what to do with ${previousCluster.id} in ${localRegion}.`,
-  facts: [
-    // A failback keeps the active cluster's data, so it comes before the cutover that does not.
-    ...(localRegion === cache.home && used.region !== localRegion && cache.restore[localRegion]
-      ? [describeFailback([name], localRegion)]
-      : []),
-    formatKeyCount(previousCluster),
-    formatKeyCount(used),
-    ...(isEmptied ? [`${used.id} was created without data.`] : []),
-    advice`Keys are not copied from ${previousCluster.id} to ${used.id}. To see whether ${previousCluster.id} is still in use, run: ${gdfCommand('cleanup', name, { dryRun: true })}`,
-    ...listNextRestoreWarnings({ name, cache, localRegion, previousCluster, used }),
-  ],
-  // Do not suggest a cutover that a run would block.
-  requests:
-    isEmptied ||
-    previousCluster.count.outcome !== 'answered' ||
-    hasFarFewerKeys(previousCluster, used) ||
-    entersIsolatedNetwork(cache, { from: used.region, to: localRegion })
-      ? []
-      : [
-          {
-            ...buildCutoverRequest(
-              { name, cache },
-              previousCluster,
-              `To move clients back to ${previousCluster.id} and lose their writes since the cutover, only if it has better data than ${used.id} ${cutoverRiskCaveat}`,
-            ),
-            condition: 'if',
-          },
-        ],
-});
-
-const listNextRestoreWarnings = ({
-  name,
-  cache,
-  localRegion,
-  previousCluster,
-  used,
-}: Omit<CompletedCacheMove, 'open'>): readonly string[] => {
-  if (getSpareId(cache, localRegion) !== undefined) return [];
-  return cache.restore[localRegion]
-    ? [`If ${used.region} is lost, no backup can be restored in this Region while ${previousCluster.id} exists.`]
-    : [
-        `If ${used.region} is lost, no Region can restore the cache. To fix this, ${describeSettingsToAdd(name, cache)}. Then delete ${previousCluster.id}.`,
-      ];
 };
 
 /** The page for a parameter that points to a different cluster in this Region, although no run has reported it. */
@@ -290,19 +213,6 @@ const buildRecoveryRegionMove = (cache: BackedUpCache): Page['move'] => ({
   stage: 'offered',
   to: getRecoveryRegion(cache),
 });
-
-const buildMoveAllClientsRequest = (
-  { published, ...cacheEntry }: Omit<ObservedCache, 'localRegion'>,
-  cluster: Cluster,
-): PageRequest => {
-  const isUnreachable = published?.get(cluster.region)?.outcome === 'dark';
-  const reason = `To move all clients to ${cluster.id}, if it has the current data${isUnreachable ? ', once its Region responds' : ''} ${cutoverRiskCaveat}`;
-  return {
-    ...buildCutoverRequest(cacheEntry, cluster, reason),
-    purpose: 'PointClients',
-    condition: isUnreachable ? 'once' : 'if',
-  };
-};
 
 /** The page for a Region that has lost its parameter and cannot determine which cluster clients use. */
 export const buildCacheUnpublishedPage = (

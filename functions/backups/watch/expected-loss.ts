@@ -3,33 +3,35 @@ import type { Outage } from '../../contract/journal.ts';
 import type { AlertKey } from '../../contract/page.ts';
 import { listOpenIncidents } from '../../paging/incidents.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
-import { valueOrUndefined } from '../../shared/call-result.ts';
 import { getClusterCondition } from '../advice/condition.ts';
-import { isDeleted } from '../advice/next-step.ts';
-import { lacksGoodBackup, type ObservedCacheOutage } from './observed-outage.ts';
+import { getSlot } from '../situation/situation.ts';
+import { isDeleted } from '../situation/slots.ts';
+import type { ObservedCacheOutage } from './observed-outage.ts';
+import { findLocalBackup } from './observed-outage.ts';
 
 /*
  * Some outages can only end with an empty cache. Their pages say so, and the `DATA LOST` page then continues the
  * outage's incident. That incident has a dedup key of its own, so that it cannot hide the next outage.
  */
 
-type OutageFacts = Pick<ObservedCacheOutage, 'name' | 'inUse' | 'availability' | 'used' | 'run' | 'backup'>;
+type OutageFacts = Pick<ObservedCacheOutage, 'name' | 'localRegion' | 'inUse' | 'availability' | 'situation'>;
 
 /** Says why the cache will come back empty, and how to recover its keys. Empty if that is not expected. */
 export const describeExpectedLoss = (facts: OutageFacts): readonly Advice[] => {
   const cause = findCause(facts);
   if (!cause) return [];
   const load = advice`If the cache comes back empty, add the keys from the last good backup: ${gdfCommand('load', facts.name)}`;
-  return lacksGoodBackup(facts) ? [cause] : [cause, load];
+  const backup = findLocalBackup(facts);
+  return typeof backup === 'string' || backup.value ? [cause, load] : [cause];
 };
 
-const findCause = ({ inUse, availability, used, run }: OutageFacts): string | undefined => {
+const findCause = ({ inUse, availability, situation }: OutageFacts): string | undefined => {
   // After a timeout, the cache may only be slow or unreachable.
-  if (run || getClusterCondition(availability) !== 'dead' || availability.timeout) return undefined;
-  if (isDeleted(used)) return `The keys in ${inUse.id} are gone, because the cluster was deleted.`;
-  const cluster = valueOrUndefined(used);
-  if (cluster?.status === 'creating')
-    return cluster.backup === undefined
+  if (situation.run || getClusterCondition(availability) !== 'dead' || availability.timeout) return undefined;
+  const slot = getSlot(situation, inUse);
+  if (isDeleted(slot)) return `The keys in ${inUse.id} are gone, because the cluster was deleted.`;
+  if (slot.state === 'creating')
+    return slot.origin === undefined
       ? `The keys in ${inUse.id} are gone, because the cluster was replaced.`
       : undefined;
   return availability.hasNoReplicas

@@ -1,14 +1,11 @@
 import { type Advice, advice, withStatement } from '../../contract/advice.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
-import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
-import { entersIsolatedNetwork } from '../../contract/isolation.ts';
+import type { PageRequest } from '../../contract/message.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { getDnsAction } from '../../publication/dns-advice.ts';
 import { mayBeLockout } from '../../shared/cache-timeout.ts';
-import { valueOrUndefined } from '../../shared/call-result.ts';
 import { formatDuration } from '../../shared/time.ts';
-import { getFirstCluster } from '../../state/published-cluster.ts';
 import { getClusterCondition } from '../advice/condition.ts';
 import { formatKeyBound } from '../advice/expiry.ts';
 import {
@@ -17,43 +14,37 @@ import {
   formatRunningRestore,
   formatSecondPageNotice,
 } from '../advice/messages.ts';
-import type { CacheStep } from '../advice/next-step.ts';
-import { getNextCacheStep, isDeleted, shouldResumeRestore } from '../advice/next-step.ts';
-import { formatClusterLocation, getIdIfAmbiguous, isUsableStatus } from '../clusters.ts';
+import { formatClusterLocation, getIdIfAmbiguous } from '../clusters.ts';
 import { getRemainingKeysBound } from '../contents.ts';
+import { findAlternativeRestore } from '../situation/late-restore.ts';
+import type { OutageAdvice } from '../situation/outage-advice.ts';
+import { adviseOnOutage } from '../situation/outage-advice.ts';
+import type { Route } from '../situation/plan.ts';
+import { listClusterFindings } from '../situation/readiness.ts';
+import type { Situation } from '../situation/situation.ts';
+import { getSlot } from '../situation/situation.ts';
+import { getStatus, isDeleted, isTaken } from '../situation/slots.ts';
 import { continuationNotice, describeExpectedLoss } from './expected-loss.ts';
 import type { CacheAvailability } from './observation.ts';
-import {
-  isClientRegionUnreachable,
-  lacksGoodBackup,
-  type ObservedCacheOutage,
-  type RecoveryOptions,
-} from './observed-outage.ts';
-import { getStepGuidance } from './outage-advice.ts';
+import { findLocalBackup, isClientRegionUnreachable, type ObservedCacheOutage } from './observed-outage.ts';
 import { markUnconfirmed } from './plan-problems.ts';
 import { describeEscalation } from './severity.ts';
 
 /** The page for a cache without a standby that does not accept writes. */
 export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
-  const { name, localRegion, availability, outage } = outageState;
-  const { region: published } = outageState.inUse;
-  const { region: restoreTarget, id } = getRestoreTarget(outageState);
+  const { name, localRegion, inUse, availability, outage, situation } = outageState;
+  const { region: published } = inUse;
   const { detail, timeout } = availability;
   const isUnseen = isClientRegionUnreachable(outageState);
   const isSecondPage = published !== localRegion && !isUnseen;
+  const slot = getSlot(situation, inUse);
   // A cluster that is being deleted may be up, while a security group blocks the health checks.
-  const mayBeServing = isUnseen || valueOrUndefined(outageState.used)?.status === 'deleting';
+  const mayBeServing = isUnseen || slot.state === 'deleting';
   const escalation = describeEscalation(outageState.escalation);
-  const step = getCacheOutageStep(outageState);
   const expectedLoss = describeExpectedLoss(outageState);
   const opensKey = expectedLoss.length > 0 ? outageState.expectedLossKey : undefined;
-  const guidance = getStepGuidance(step, {
-    ...outageState,
-    blockers: outageState.blockers ?? [],
-    published,
-    restoreTarget,
-    id,
-  });
+  const guidance = adviseOnOutage(situation);
+  const isNewRestore = startsNewRestore(situation, guidance.route);
   return {
     kind: 'began',
     datastore: name,
@@ -63,44 +54,69 @@ export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
     runbookSections: ['Restore a cache'],
     clients: mayBeServing ? { state: 'unknown', isLikelyDown: true, detail } : { state: 'unserved', detail, timeout },
     refusal: availability.refusal,
-    ...guidance,
+    ...toPageAdvice(outageState, guidance),
     facts: [
       ...(escalation ? [`The outage has got worse: ${escalation}.`] : []),
       ...(isSecondPage ? [formatSecondPageNotice(published, { mayBeLockout: mayBeLockout(availability) })] : []),
-      ...describeRunningRestore(outageState),
+      ...describeRunningRestore(situation),
       ...expectedLoss,
       ...(opensKey ? [continuationNotice] : []),
-      ...(isDeleted(outageState.used) && !outageState.run
-        ? [formatReplacedClusterHint(outageState, outageState.inUse)]
-        : []),
-      ...(stepsWithoutNewRestore.includes(step) ? [] : [describeLatestBackup(outageState)]),
+      ...(isDeleted(slot) && !situation.run ? [formatReplacedClusterHint(outageState, inUse)] : []),
+      ...(isNewRestore ? [describeLatestBackup(outageState)] : []),
       ...describeSurvivingShards(availability),
       ...(isUnseen ? [withStatement('MayBeCutLink', formatPartitionWarning(localRegion, published))] : []),
       ...guidance.facts,
+      ...(isNewRestore && !isDeleted(slot) ? [noAutomaticRestore] : []),
     ],
-    execution: (outageState.run ?? outageState.stopped)?.arn,
+    execution: (situation.run ?? situation.stopped)?.arn,
     opensKey,
   };
 };
 
-/** In these steps, a restore either would not help or already has its backup, which may not be the latest. */
-const stepsWithoutNewRestore: readonly CacheStep[] = ['EndRefusal', 'AwaitRun', 'AwaitCluster', 'ResumeRestore'];
+const noAutomaticRestore =
+  'The cache is not restored automatically, because a restore loses all writes since the last backup.';
 
-const describeLatestBackup = ({ name, localRegion, backup, now }: ObservedCacheOutage): Advice => {
+/** Otherwise, a restore either would not help or already has its backup, which may not be the latest. */
+const startsNewRestore = (situation: Situation, { target }: Route): boolean =>
+  'to' in target
+    ? getSlot(situation, target.to).state !== 'creating'
+    : target.kind === 'recreate' || target.kind === 'repair';
+
+const toPageAdvice = (
+  { situation, inUse, availability }: ObservedCacheOutage,
+  { action, hint, offers }: OutageAdvice,
+): Pick<Page, 'action' | 'move' | 'requests' | 'commands'> => {
+  const requests = offers.flatMap(({ terminal: _, ...offer }) => ('input' in offer ? offer : []));
+  const to = [...requests.map(({ region }) => region), findAlternativeRestore(situation)?.to.region].find(
+    (region) => region !== undefined && region !== inUse.region,
+  );
+  const origin = availability.isRegionUnresponsive ? 'silent' : undefined;
+  return {
+    action: hint === undefined ? action : advice`${action} ${hint}`,
+    move: to === undefined ? undefined : { stage: 'offered', from: inUse.region, to, origin },
+    requests: mayBeLockout(availability) ? requests.map(withLockoutCondition) : requests,
+    commands: offers.flatMap(({ terminal: _, ...offer }) => ('command' in offer ? offer : [])),
+  };
+};
+
+/** Operators copy a command from under its label, so the label carries the condition. */
+const withLockoutCondition = (request: PageRequest): PageRequest =>
+  request.input.dryRun
+    ? request
+    : { ...request, label: `${request.label} (only after you have ruled out a security group)`, condition: 'once' };
+
+const describeRunningRestore = ({ run }: Situation): readonly string[] => (run ? [formatRunningRestore(run)] : []);
+
+const describeLatestBackup = (outageState: ObservedCacheOutage): Advice => {
+  const [{ name, localRegion, now }, backup] = [outageState, findLocalBackup(outageState)];
   const listCommand = gdfCommand('backups', name);
-  if (backup?.outcome !== 'answered') return advice`To see how old the last backup is, run: ${listCommand}`;
+  if (typeof backup === 'string') return advice`To see how old the last backup is, run: ${listCommand}`;
   if (!backup.value) return advice`There is no good backup in ${localRegion}. To list all backups, run: ${listCommand}`;
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
   const bound = getRemainingKeysBound(backup.value, ageMs);
   const recoveryNote = bound ? ` A restore would recover ${formatKeyBound(bound)}.` : '';
   return `The last good backup is ${formatDuration(ageMs)} old.${recoveryNote} To start without data instead, add --empty.`;
 };
-
-const getRestoreTarget = ({ cache, inUse, restoreTarget }: ObservedCacheOutage): Cluster =>
-  restoreTarget ?? getFirstCluster(cache, getRecoveryRegion(cache, inUse.region));
-
-const describeRunningRestore = ({ run }: RecoveryOptions): readonly string[] =>
-  run ? [formatRunningRestore(run)] : [];
 
 const describeSurvivingShards = (availability: CacheAvailability): readonly string[] =>
   availability.hasWritableShard && getClusterCondition(availability) === 'dead'
@@ -109,38 +125,12 @@ const describeSurvivingShards = (availability: CacheAvailability): readonly stri
       ]
     : [];
 
-export const getCacheOutageStep = (outageState: ObservedCacheOutage): CacheStep => {
-  const { cache, inUse, availability, run, unused, isTargetUnreachable, blockers = [] } = outageState;
-  const restoreTarget = getRestoreTarget(outageState).region;
-  // A Region reads only its own backups.
-  const hasNoBackup = restoreTarget === outageState.localRegion && lacksGoodBackup(outageState);
-  return getNextCacheStep({
-    condition: getClusterCondition(availability),
-    isRestoring: run !== undefined,
-    isStopped: shouldResumeRestore(outageState.stopped, {
-      published: inUse.region,
-      target: { region: restoreTarget, status: unused?.status },
-    }),
-    used: outageState.used,
-    // Without a backup, a deleted cluster can only be recreated, which needs no restore settings.
-    isReplaceable:
-      cache.restore[inUse.region] !== undefined || (isDeleted(outageState.used) && lacksGoodBackup(outageState)),
-    isTargetIsolated: entersIsolatedNetwork(cache, { from: inUse.region, to: restoreTarget }),
-    target: isTargetUnreachable
-      ? undefined
-      : {
-          status: unused?.status,
-          isConfigured: cache.restore[restoreTarget] !== undefined,
-          hasRestoreBlockers: hasNoBackup || blockers.length > 0,
-        },
-  });
-};
-
 type EndedOutage = ObservedCacheOutage & Pick<Page, 'tasks'>;
 
 export const buildCacheRecoveredPage = (outageState: EndedOutage): Page => {
-  const { name, cache, localRegion, inUse, outage, unused, run } = outageState;
-  const restoreTarget = getRestoreTarget(outageState);
+  const { name, cache, localRegion, inUse, outage, situation } = outageState;
+  const { run } = situation;
+  const unused = situation.slots.filter((slot) => isTaken(slot) && !slot.isActive && slot.state !== 'foreign');
   const formatLocation = (cluster: Cluster): string =>
     formatClusterLocation({ ...cluster, id: getIdIfAmbiguous(cache, cluster) });
   return {
@@ -154,11 +144,9 @@ export const buildCacheRecoveredPage = (outageState: EndedOutage): Page => {
     facts: [
       `The parameter points to ${formatLocation(inUse)}.`,
       'Any key loss is reported in a separate DATA LOST page.',
-      ...(unused
-        ? [`${restoreTarget.id} in ${restoreTarget.region} is ${unused.status}, and clients do not use it.`]
-        : []),
-      ...describeRunningRestore(outageState),
-      ...(unused && run?.region === restoreTarget.region && !run.asked.existing
+      ...unused.map((slot) => `${slot.id} in ${slot.region} is ${getStatus(slot)}, and clients do not use it.`),
+      ...describeRunningRestore(situation),
+      ...(unused.some(({ region }) => region === run?.region) && !run?.asked.existing
         ? ['The restore will not move clients. You will be asked to decide when it finishes.']
         : []),
     ],
@@ -166,7 +154,7 @@ export const buildCacheRecoveredPage = (outageState: EndedOutage): Page => {
 };
 
 const getVerdictAfterOutage = (outageState: EndedOutage): Pick<Page, 'clients' | 'action' | 'tasks'> => {
-  const { name, cache, localRegion, availability, hasUnconfirmed, unused, run, tasks } = outageState;
+  const { name, localRegion, availability, hasUnconfirmed, situation, tasks } = outageState;
   const { detail, dns, isAuthRejected } = availability;
   if (isAuthRejected)
     return {
@@ -178,15 +166,15 @@ const getVerdictAfterOutage = (outageState: EndedOutage): Pick<Page, 'clients' |
       clients: markUnconfirmed(availability),
       action: advice`Check where the parameters point: ${gdfCommand('status', name)}.`,
     };
-  const restoreTarget = getRestoreTarget(outageState).region;
-  const isBlocked = !run && !tasks?.length && (isUsableStatus(unused?.status) || !cache.restore[restoreTarget]);
+  const unready = situation.regions.find(({ region }) => listClusterFindings(situation, { region }).length > 0)?.region;
+  const isBlocked = !situation.run && !tasks?.length && unready !== undefined;
   return {
     clients: { state: 'served', detail, writer: availability.writer, dns },
     tasks,
     action:
       getDnsAction(dns) ??
       (isBlocked
-        ? advice`${restoreTarget} is not ready for the next restore. When convenient, run: ${gdfCommand('ready', name)}`
+        ? advice`${unready} is not ready for the next restore. When convenient, run: ${gdfCommand('ready', name)}`
         : undefined),
   };
 };

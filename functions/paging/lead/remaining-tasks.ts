@@ -2,8 +2,8 @@ import { type Advice, advice } from '../../contract/advice.ts';
 import type { Config } from '../../contract/config.ts';
 import type { RemainingTask } from '../../contract/recovery.ts';
 import type { Region } from '../../contract/region.ts';
-import { buildCleanupCommand } from '../pages/cleanup-command.ts';
-import { gdfCommand, gdfMoveCommand } from '../pages/gdf-command.ts';
+import { buildCleanupCommand, gdfMoveCommand, gdfRestoreCommand } from '../pages/cluster-commands.ts';
+import { gdfCommand } from '../pages/gdf-command.ts';
 
 /**
  * Words the tasks that remain after a recovery, for pages and `gdf status`. Caches share one line for each kind of
@@ -25,6 +25,9 @@ export const describeRemainingTasks = (
         backup: advice`A scheduled backup has failed or is late. Check the data, and then take one: ${gdfCommand('backup', names)}`,
         configure: advice`A failback of ${names.join(', ')} needs restore settings for the home Region. To see them: ${gdfCommand('ready', names.length > 1 ? [] : names)}`,
         freeId: advice`A failback needs a free cluster ID in the home Region. To check whether an old cluster can be deleted: ${cleanup}`,
+        test: advice`${names.join(', ')} cannot be moved or cleaned up until a restore test has proven ${names.length > 1 ? 'their' : 'its'} backups. To run it: ${gdfRestoreCommand(names, { test: true })}`,
+        changeId: `Another cluster has an ID that the cache needs. Choose a different one in ${group.map((task) => `backups.${task.name}.${'setting' in task && task.setting}`).join(', ')} and deploy.`,
+        wait: `A failback of ${names.join(', ')} must wait until ${[...new Set(group.flatMap((task) => ('caches' in task ? task.caches : [])))].join(', ')} can move with ${names.length > 1 ? 'them' : 'it'}.`,
         failback: describeFailback(names, region),
         reverse: advice`The last failover was from ${region}. If that is the usual primary Region, preview a failback: ${move}`,
         cleanup: advice`You are still charged for ${clusters.length > 1 ? 'inactive clusters. To check whether they' : 'an inactive cluster. To check whether it'} can be deleted: ${cleanup}`,
@@ -32,7 +35,17 @@ export const describeRemainingTasks = (
     });
   });
 
-const order: readonly RemainingTask['kind'][] = ['backup', 'configure', 'freeId', 'failback', 'reverse', 'cleanup'];
+const order: readonly RemainingTask['kind'][] = [
+  'backup',
+  'configure',
+  'changeId',
+  'test',
+  'freeId',
+  'wait',
+  'failback',
+  'reverse',
+  'cleanup',
+];
 
 /** Pages and gdf introduce a failback with the same words, so that an operator does not take it for several options. */
 export const failbackLabel = 'To preview a failback to the home Region';

@@ -7,7 +7,7 @@ import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestartRecord } from '../../contract/restarts.ts';
 import { type Locations, placeServices, type ServicePlacement } from '../../placement/split-services.ts';
-import { gdfCommand, gdfMoveCommand } from '../pages/gdf-command.ts';
+import { gdfMoveCommand, gdfRestoreCommand } from '../pages/cluster-commands.ts';
 import type { Cache } from './groups.ts';
 import { listMovingCaches } from './restart-blockers.ts';
 
@@ -160,7 +160,8 @@ const describeRemedy = (config: Config, { moving, others, to, outage }: Split): 
       Object.hasOwn(config.datastores, name) ? 'datastores' : 'backedUp',
     );
     if (!backedUp) return [advice`To fail over the rest, start with: ${gdf('status')}`];
-    const command = gdfCommand('restore', backedUp, { region: to });
+    // biome-ignore lint/plugin: It extends the restore that was advised to the service's other caches.
+    const command = gdfRestoreCommand(backedUp, { region: to });
     return [
       ...(datastores ? [`Fail over ${formatNames(datastores)} too.`] : []),
       advice`To restore ${formatNames(backedUp)} there: ${command}`,

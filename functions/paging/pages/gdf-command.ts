@@ -6,14 +6,19 @@ import { shellQuote } from '../../shared/shell-quote.ts';
 type Input = Readonly<Record<string, unknown>>;
 
 /** Builds a gdf command line for one or more names: `gdfCommand('approve', 'sessions', { region, decline: true })`. */
-export const gdfCommand = (verb: string, name: string | readonly string[], options: Input = {}): Advice => {
+export const gdfCommand = <Verb extends string>(
+  verb: Verb extends PlannedVerb ? never : Verb,
+  name: string | readonly string[],
+  options: Input = {},
+): Advice => buildCommand(verb, name, options);
+
+/** The commands that change a backed-up cache's clusters. `cluster-commands.ts` builds them. */
+type PlannedVerb = 'restore' | 'move' | 'cleanup';
+
+export const buildCommand = (verb: string, name: string | readonly string[], options: Input): Advice => {
   const call = { verb, names: [name].flat(), options };
   return { kind: 'gdf', value: [verb, ...call.names.map(shellQuote), ...toGdfArguments(options)].join(' '), call };
 };
-
-/** Builds a `gdf move` command line. Without names, it moves every cache. */
-export const gdfMoveCommand = (caches: readonly string[], options: Input & { readonly region: string }): Advice =>
-  gdfCommand('move', caches, options);
 
 /** Converts options to gdf command-line arguments. */
 export const toGdfArguments = (options: Input): readonly string[] => Object.entries(options).flatMap(formatOption);
@@ -23,7 +28,7 @@ export const toGdfCommand = ({ region, stateMachine, input }: Omit<PageRequest, 
   const { datastore, cache, mode, dryRun, fence, requestedBy, ...rest } = input;
   const command = stateMachine ?? (mode === 'switchover' ? mode : names.stateMachine);
   const options = { region, dryRun: dryRun ?? mode === 'dry-run', ...rest, noFence: fence === false, by: requestedBy };
-  return gdfCommand(command, String(cache ?? datastore), options);
+  return buildCommand(command, String(cache ?? datastore), options);
 };
 
 const formatOption = ([name, value]: [string, unknown]): readonly string[] => {

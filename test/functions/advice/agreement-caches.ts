@@ -1,25 +1,22 @@
 import * as fc from 'fast-check';
 import type { CacheRegion, CacheState } from '../../../cli/inspect/cache/read-cache.ts';
 import type { ClusterView, Restores, WatchPorts } from '../../../functions/backup-ports.ts';
-import { getClusterCondition } from '../../../functions/backups/advice/condition.ts';
-import { chooseRestoreTarget, listRestoreTargets } from '../../../functions/backups/advice/restore-targets.ts';
-import { listPersistentBlockers } from '../../../functions/backups/checks/recovery-region.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
-import { checkCacheAvailability } from '../../../functions/backups/io/availability.ts';
-import { countKeys } from '../../../functions/backups/io/count-keys.ts';
-import { readLastCheck, readLastPublished, saveLastCheck } from '../../../functions/backups/io/records.ts';
+import {
+  readLastCheck,
+  readLastPublished,
+  saveLastCheck,
+  toClusterRecordKey,
+} from '../../../functions/backups/io/records.ts';
 import { readRunningOrStoppedRestore } from '../../../functions/backups/io/runs.ts';
 import { readReportedSpares } from '../../../functions/backups/io/spares.ts';
 import { watchCache } from '../../../functions/backups/io/watch.ts';
 import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import {
-  isClientRegionUnreachable,
-  type ObservedCacheOutage,
-} from '../../../functions/backups/watch/observed-outage.ts';
-import {
   type Cluster,
   getRecoveryRegion,
+  listCacheClusters,
   listClusterIdsInRegion,
   listSpareClusters,
 } from '../../../functions/contract/backup-clusters.ts';
@@ -30,8 +27,8 @@ import { names } from '../../../functions/contract/names.ts';
 import { type ComposedPage, composePage } from '../../../functions/paging/pages/compose.ts';
 import { getTaskAddress } from '../../../functions/restart/changes.ts';
 import { listServiceStates } from '../../../functions/restart/service-state.ts';
-import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
+import { readClusterRecord, updateClusterRecord } from '../../../functions/state/io/cluster-record.ts';
 import { readRegionParameter } from '../../../functions/state/io/read-published.ts';
 import { canonicalJson } from '../../../functions/state/published-parameter.ts';
 import type { CallResult } from '../../../functions/views.ts';
@@ -54,6 +51,7 @@ import {
   spare,
   withSpare,
 } from '../backups/a-backup.ts';
+import { stored } from '../backups/a-situation.ts';
 import { aNote, web } from '../restart/fixtures.ts';
 
 const name = 'catalog';
@@ -79,6 +77,8 @@ const drawnWorlds = fc.record({
   /** A restore in the other Region. */
   run: fc.oneof({ arbitrary: fc.constant('none'), weight: 4 }, fc.constantFrom('RUNNING', 'ABORTED')),
   lacks: mostly('nothing', 'a subnet', 'a backup'),
+  /** One service that fails, in the clients' Region or in the other. */
+  failing: mostly('nothing', 'S3 there', 'S3 elsewhere', 'ElastiCache there', 'ElastiCache elsewhere'),
   /** `stuck`: the DNS record points to another host, and Route 53 is not responding. */
   record: mostly('right', 'stuck'),
 });
@@ -102,16 +102,19 @@ interface CacheScene {
  */
 export const simulateCache = async (world: CacheWorld) => {
   const stage = stageOf(world);
-  const healed: CacheWorld = { ...world, fault: 'none', outOfReach: 'nothing', run: 'none', record: 'right' };
+  const healed: CacheWorld = {
+    ...world,
+    fault: 'none',
+    outOfReach: 'nothing',
+    run: 'none',
+    record: 'right',
+    failing: 'nothing',
+  };
   const before = await play(stage, healed, [0]);
   // `StandbyAway` is paged after ten minutes, and only while the cache accepts writes. The recovery Region pages a
   // dead cache after 11.
   const during = await play(stage, world, world.fault === 'none' ? [1, 6, 11] : [1, 4, 12]);
-  const alarms = await Promise.all(
-    during.pages
-      .filter(({ kind }) => kind === 'began')
-      .map(async (page) => ({ page, seen: await readPageInputs(stage, page) })),
-  );
+  const alarms = during.pages.filter(({ kind }) => kind === 'began');
   const restored = world.usedIn === away ? [restoredPage(stage)] : [];
   const after = await play(stage, healed, [14]);
   return { scenes: [{ ...before, pages: [...restored, ...before.pages] }, during, after], during, alarms };
@@ -171,6 +174,14 @@ const answers = ({ outOfReach, usedIn }: CacheWorld, region: string, localRegion
   outOfReach !== (region === usedIn ? 'its Region' : 'the other Region') &&
   (outOfReach !== 'the link' || region === localRegion);
 
+const fails = ({ failing, usedIn }: CacheWorld, service: 'S3' | 'ElastiCache', region: string): boolean =>
+  failing === `${service} ${region === usedIn ? 'there' : 'elsewhere'}`;
+
+const files = [...manifest.shards, { key: `${manifest.backup}.json`, bytes: 1, etag: '"2"' }].map((file) => ({
+  ...file,
+  writtenAt: manifest.dataFrom,
+}));
+
 const viewOf = ({ world, inUse }: Stage, cluster: Cluster): ClusterView | undefined => {
   const ofUsed = world.fault === 'deleted' || world.fault === 'creating' ? world.fault : 'available';
   const status = isSameCluster(inUse, cluster) ? ofUsed : world[isSameCluster(spare, cluster) ? 'spare' : 'other'];
@@ -209,9 +220,12 @@ const portsIn = (stage: Stage, localRegion: string): WatchPorts => {
   };
   const page = async (sent: ComposedPage) => void stage.pages.push(composePage(sent, stage.config));
   const ports = {
-    // A page finds that there is no backup, or else cannot read the backups.
     clock: { now: () => stage.now, sleep: () => new Promise(() => {}) },
-    objects: { list: async () => (stage.world.lacks === 'a backup' ? [] : timeOut()) },
+    objects: {
+      list: async () =>
+        fails(stage.world, 'S3', localRegion) ? timeOut() : stage.world.lacks === 'a backup' ? [] : files,
+      read: async () => JSON.stringify(manifest),
+    },
     log: { info: () => {}, warn: () => {} },
     secrets: { credentials: async () => undefined },
     pager: { page, resolve: page, awaitsServices: () => false },
@@ -225,8 +239,14 @@ const portsIn = (stage: Stage, localRegion: string): WatchPorts => {
         return stage.parameters.current(localRegion, path)?.version;
       },
     },
-    topology: { readMember: async (region: string, id: string) => ask(region, memberOf({ region, id })) },
-    clusters: { read: (id: string, region: string) => call(region, viewOf(stage, { region, id })) },
+    topology: {
+      readMember: async (region: string, id: string) =>
+        fails(stage.world, 'ElastiCache', region) ? failed('dark') : ask(region, memberOf({ region, id })),
+    },
+    clusters: {
+      read: (id: string, region: string) =>
+        fails(stage.world, 'ElastiCache', region) ? timeOut() : call(region, viewOf(stage, { region, id })),
+    },
     functions: {
       touchCache: (_: string, __: unknown, there = localRegion) =>
         call(there, touchOf(stage, answers(stage.world, stage.inUse.region, there))),
@@ -240,6 +260,16 @@ const play = async (stage: Stage, world: CacheWorld, minutes: readonly number[])
   const subnet = { reason: 'RestoreWouldFail', subject: 'subnet', detail: 'd', todo: 't', since: ago(0) } as const;
   const check = { checkedAt: ago(0), settings: 's', findings: world.lacks === 'a subnet' ? [subnet] : [] };
   for (const region of Object.keys(stage.cache.restore)) await saveLastCheck(stage.journalIn(region), name, check);
+  // The restores that created the unused clusters have recorded them.
+  for (const { region, id } of listCacheClusters(stage.cache).filter((each) => !isSameCluster(stage.inUse, each)))
+    await updateClusterRecord(
+      stage.journalIn(region),
+      toClusterRecordKey({ localRegion: region, name, cache: stage.cache }, id),
+      () => ({
+        shards: [],
+        restored: { region, backup: manifest.backup, dataFrom: manifest.dataFrom, openedAt: ago(minuteMs) },
+      }),
+    );
   for (const minute of minutes) {
     stage.now = new Date(now.getTime() + minute * minuteMs);
     for (const localRegion of regions.filter((region) => answers(world, region)))
@@ -281,14 +311,16 @@ const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
   const both = listClusterIdsInRegion(cache, region).map((id) => ({
     region,
     id,
-    view: read(viewOf(stage, { region, id })),
+    view: fails(world, 'ElastiCache', region) ? failed('dark') : read(viewOf(stage, { region, id })),
   }));
+  const readBucket = <T>(value: T): CallResult<T> => (fails(world, 'S3', region) ? failed('dark') : read(value));
+  const latest = world.lacks === 'a backup' ? undefined : manifest;
   const journal = stage.journalIn(region);
   const { standing = [] } = { ...(await journal.readReconcile(name)) };
   const passed = { at: ago(0), execution: 'one', settings: 's', rtoSeconds: 720, rpoSeconds: 60, isDataProven: true };
   return {
     region,
-    cluster: (both.find((each) => isSameCluster(inUse, each)) ?? chooseRestoreTarget(both)).view,
+    cluster: (both.find((each) => isSameCluster(inUse, each)) ?? (both[0] as (typeof both)[0])).view,
     ...(both.length > 1 && { both }),
     // `WatchCaches` fails while the local cluster rejects its credentials.
     watchAlarm: world.fault === 'WRONGPASS' && region === inUse.region && answers(world, region) ? 'ALARM' : 'OK',
@@ -300,41 +332,20 @@ const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
       differences: standing.flatMap(({ reason, firstSeenAt }) => (firstSeenAt ? reason : [])),
       spares: await readReportedSpares(journal, { name, cache }),
       confirmed: await readLastPublished(journal, name),
+      clusters: new Map(
+        await Promise.all(
+          both.map(
+            async ({ id }) =>
+              [
+                id,
+                await readClusterRecord(journal, toClusterRecordKey({ localRegion: region, name, cache }, id)),
+              ] as const,
+          ),
+        ),
+      ),
     }),
-    ...(cache.restore[region] && { backup: read(world.lacks === 'a backup' ? undefined : manifest) }),
-  };
-};
-
-/**
- * A page does not include its step, so this reads the page's inputs again. The test checks that they produce the same
- * page.
- */
-const readPageInputs = async (
-  stage: Stage,
-  { region: localRegion, outage }: ComposedPage,
-): Promise<ObservedCacheOutage> => {
-  const { cache, inUse, parameter, world } = stage;
-  const ports = portsIn(stage, localRegion);
-  const subject = { localRegion, name, cache };
-  const availability = await checkCacheAvailability(ports, { ...subject, parameter });
-  const read = (cluster: Cluster) => ({
-    ...cluster,
-    view: answers(world, cluster.region, localRegion) ? answered(viewOf(stage, cluster)) : failed('dark'),
-  });
-  const { view, ...restoreTarget } = chooseRestoreTarget(
-    listRestoreTargets(cache, { ...inUse, condition: getClusterCondition(availability) }).map(read),
-  );
-  return {
-    ...{ ...subject, inUse, availability, outage, restoreTarget, now: stage.now },
-    ...(await readRunningOrStoppedRestore(ports.restores, { name, regions })),
-    used: isClientRegionUnreachable({ localRegion, inUse, availability }) ? undefined : read(inUse).view,
-    unused: valueOrUndefined(view),
-    // These worlds have no bucket, so the real page could not read the backup either.
-    backup: world.lacks === 'a backup' ? answered(undefined) : failed('dark'),
-    countedCluster: await countKeys(ports, subject, restoreTarget),
-    isTargetUnreachable: view.outcome === 'dark',
-    blockers:
-      restoreTarget.region === localRegion ? listPersistentBlockers(await readLastCheck(ports.journal, name)) : [],
+    ...(cache.restore[region] && { backup: readBucket(latest) }),
+    backups: readBucket(latest ? [stored(latest)] : []),
   };
 };
 

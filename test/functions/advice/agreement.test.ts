@@ -7,14 +7,14 @@ import { canAllWrite } from '../../../cli/inspect/datastore/clients.ts';
 import { buildDatastoreReport } from '../../../cli/inspect/datastore/datastore-report.ts';
 import type { Status } from '../../../cli/inspect/datastore/read-status.ts';
 import { areAllServicesCurrent } from '../../../cli/inspect/services/service-status.ts';
-import type { CacheStep } from '../../../functions/backups/advice/next-step.ts';
-import { buildCacheDownPage, getCacheOutageStep } from '../../../functions/backups/watch/outage-pages.ts';
+import { getTargetRegion } from '../../../functions/backups/situation/plan.ts';
 import { type Advice, getStatements } from '../../../functions/contract/advice.ts';
 import type { AvailabilityVerdict } from '../../../functions/contract/availability.ts';
 import { formatServiceName } from '../../../functions/contract/ecs-services.ts';
 import { listClientGroups, listLaggingServices } from '../../../functions/paging/lead/groups.ts';
 import { type Headline, nothingToDo } from '../../../functions/paging/lead/headline.ts';
 import type { ComposedPage } from '../../../functions/paging/pages/compose.ts';
+import { toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { printed } from '../../support/printed.ts';
 import { config, east, west } from '../../support/sessions.ts';
 import { type CacheWorld, cacheWorlds, simulateCache } from './agreement-caches.ts';
@@ -61,11 +61,19 @@ const expectNoAllClear = (pages: readonly ComposedPage[]): void => {
   expect(leads.filter((each) => each.includes(nothingToDo) || /Clients (can|could) write/.test(each))).toEqual([]);
 };
 
+/** A page names a cluster ID even where the run would choose it, and orders the options differently. */
+const normalise = (command: string): string =>
+  command
+    .replace(/ --cluster-id \S+/, '')
+    .split(/ (?=--)/)
+    .sort()
+    .join(' ');
+
 describe('a cache under backups', () => {
-  type Network = CacheWorld['network'];
   const dead: CacheWorld = {
     ...{ atHome: 'restore', paths: [], services: [east], usedIn: east, fault: 'dead', outOfReach: 'nothing' },
     ...{ other: 'deleted', spare: 'deleted', run: 'none', lacks: 'nothing', record: 'right', network: 'connected' },
+    failing: 'nothing',
   };
   /** These examples make every seed reach every step and every problem. */
   const variants: Partial<CacheWorld>[] = [
@@ -76,6 +84,7 @@ describe('a cache under backups', () => {
     { outOfReach: 'its Region', lacks: 'a subnet' },
     { outOfReach: 'its Region', paths: [east] },
     { atHome: 'no restore', usedIn: west },
+    { atHome: 'no restore', usedIn: west, outOfReach: 'its Region' },
     { atHome: 'spare' },
     ...(
       [
@@ -88,28 +97,15 @@ describe('a cache under backups', () => {
         { usedIn: west },
       ] as const
     ).map((each) => ({ ...each, network: 'isolated' as const })),
+    ...(['S3 there', 'S3 elsewhere', 'ElastiCache there', 'ElastiCache elsewhere'] as const).flatMap((failing) =>
+      (['restore', 'spare'] as const).map((atHome) => ({ failing, atHome })),
+    ),
     { fault: 'none', outOfReach: 'the link' },
     { fault: 'none', record: 'stuck' },
     { fault: 'none', lacks: 'a subnet' },
   ];
   const examples = variants.map((each) => ({ ...dead, ...each }));
   const always = alwaysIn(cacheWorlds, { play: simulateCache, numRuns: 36, examples });
-
-  /** The networks in which some world must reach each step. A new step does not compile until it is listed here. */
-  const requiredNetworks: Readonly<Record<CacheStep, readonly [Network, ...Network[]]>> = {
-    EndRefusal: ['connected'],
-    AwaitRun: ['connected'],
-    AwaitCluster: ['connected'],
-    ChooseBackup: ['connected', 'isolated'],
-    RestoreInPlace: ['isolated'],
-    ReadRefuge: ['connected'],
-    ResumeRestore: ['connected'],
-    CompareClusters: ['connected', 'isolated'],
-    ConfigureRestore: ['connected'],
-    ClearRefuge: ['connected'],
-    CorrectFindings: ['connected'],
-    Restore: ['connected', 'isolated'],
-  };
 
   const acceptsWrites = ({ fault, outOfReach }: CacheWorld): boolean =>
     (fault === 'none' || fault === 'WRONGPASS') && outOfReach !== 'its Region';
@@ -130,30 +126,39 @@ describe('a cache under backups', () => {
       }
     }));
 
-  test('in an outage, pages and gdf choose the same step and Region, unless gdf has more information', async () => {
-    const agreed = { connected: new Set<CacheStep>(), isolated: new Set<CacheStep>() };
-    await always(({ during, alarms }, world) => {
+  test('in an outage, a page and gdf advise the same, unless the page says what it could not check', async () => {
+    const agreed = new Set<string>();
+    await always(({ during: { reading }, alarms }, world) => {
       // gdf reaches both sides of a network partition.
       if (world.outOfReach === 'the link') return;
-      const { step, move } = recommendCacheAction(during.reading, '');
-      for (const { page, seen } of alarms) {
-        expect(buildCacheDownPage(seen).action).toEqual(page.action);
-        // gdf lists the backups and reads the last check in each Region. A page reads only its own Region.
-        const isHidden = world.lacks !== 'nothing' && seen.restoreTarget?.region !== page.region;
-        expect(step).toBe(
-          getCacheOutageStep(seen) === 'Restore' && isHidden ? 'CorrectFindings' : getCacheOutageStep(seen),
-        );
-        // A restore in place is not a cutover.
-        const isInPlace = step === 'ChooseBackup' || step === 'RestoreInPlace';
-        expect(page.requests?.[0]?.region).toBe(isInPlace ? world.usedIn : move?.to);
-        if (isInPlace) expect(move).toBeUndefined();
-        agreed[world.network].add(getCacheOutageStep(seen));
+      const { steps, route } = recommendCacheAction(reading, '');
+      const ofGdf = steps.flatMap(({ text, command = '', alternatives = [] }) => [text, command, ...alternatives]);
+      for (const { action, facts, requests = [] } of alarms) {
+        const isSame = printed(action).startsWith(printed(steps[0]?.text ?? 'no step'));
+        const unchecked = facts.map(printed).find((fact) => fact.startsWith('Not checked'));
+        if (!isSame) expect(unchecked).toBeDefined();
+        if (!isSame || !route) continue;
+        agreed.add(route.steps[0].kind);
+        // A page that could not list the backups cannot name one.
+        const unnamed = (command: string) => (unchecked ? command.replace(/ --backup \S+/, '') : command);
+        // In a terminal, the dry run of a restore stands for the deletion that precedes it.
+        const asOnPage = (command: string) =>
+          unnamed(route.steps[0].kind === 'delete' ? command.replace(' --dry-run', '') : command);
+        // Plain `gdf restore` chooses its own Region.
+        const plain = `gdf restore catalog --region ${getTargetRegion(route)}`;
+        const inTerminal =
+          ofGdf
+            .map(printed)
+            .join('\n')
+            .replace(/gdf restore catalog$/m, plain)
+            .match(/gdf restore .*/g) ?? [];
+        const onPage = requests.map((request) => normalise(asOnPage(printed(toGdfCommand(request)))));
+        expect(onPage).toEqual(expect.arrayContaining(inTerminal.slice(0, 1).map(asOnPage).map(normalise)));
       }
     });
-    const unreached = Object.entries(requiredNetworks).flatMap(([step, networks]) =>
-      networks.filter((network) => !agreed[network].has(step as CacheStep)).map((network) => `${step}, ${network}`),
-    );
-    expect(unreached).toEqual([]);
+    const steps =
+      'awaitCluster awaitRun chooseBackup configure connect cutOver delete endRefusal fixFindings preview restore';
+    expect([...agreed]).toEqual(expect.arrayContaining(steps.split(' ')));
   });
 
   test('for the same cutover, pages and gdf both warn about a missing network path and that no service can use the cluster', () =>

@@ -1,6 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { type Finding, formatRestoreFinding } from '../../../functions/backups/checks/findings.ts';
-import { listPersistentBlockers } from '../../../functions/backups/checks/recovery-region.ts';
+import {
+  type Finding,
+  formatRestoreFinding,
+  listPersistentBlockers,
+} from '../../../functions/backups/checks/findings.ts';
 import { addFallbackNote, downgradeUpgradeFinding } from '../../../functions/backups/checks/upgrade.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { compareEngines } from '../../../functions/backups/restore/engine.ts';
@@ -8,12 +11,11 @@ import { listAttemptsWithoutUpgrade } from '../../../functions/backups/restore/f
 import { getLastKnownState } from '../../../functions/backups/restore/last-known-state.ts';
 import { formatNote } from '../../../functions/backups/restore/notes.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
-import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
 import { getScaledUpNodeType, listChangeWarnings } from '../../../functions/backups/restore/warnings.ts';
-import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Engine, Manifest } from '../../../functions/contract/manifest.ts';
 import type { CreateClusterRequest } from '../../../functions/contract/restore.ts';
-import { ago, away, catalog, manifest, now, ofServerless } from './a-backup.ts';
+import { ago, away, catalog, manifest, ofServerless } from './a-backup.ts';
+import { aRestoreContext, type RunFacts } from './a-situation.ts';
 
 const engineOf = (text: string): Engine => {
   const [engine = '', engineVersion = ''] = text.split(' ');
@@ -112,14 +114,8 @@ test('a parameter group that fits neither engine would make the restore fail', (
   expect(addFallbackNote([unfit], { from: redis, to: valkey, withoutUpgrade: [unfit] })).toEqual([unfit]);
 });
 
-const notesOf = (more: Partial<RestoreContext>): string => {
-  const facts = {
-    deployment: unnamedDeployment,
-    request: { cache: 'catalog' },
-    region: away,
-    replicationGroupId: 'id',
-  };
-  const known = { ...facts, backups: [redisBackup], cluster: undefined, servingRegion: undefined, now, ...more };
+const notesOf = (more: RunFacts): string => {
+  const known = aRestoreContext({ backups: [redisBackup], ...more });
   return planRestore(known, () => orderOf(more.present?.runs))
     .notes.map(formatNote)
     .join();
@@ -129,7 +125,7 @@ test('the dry run mentions the upgrade', () => {
   expect(notesOf({ present: { runs: valkey } })).toMatch(/upgraded from Redis OSS 7.1 after the backup.*Valkey 8.2/);
 });
 
-test.each<[string, Partial<RestoreContext>, boolean]>([
+test.each<[string, RunFacts, boolean]>([
   ['a deleted standalone node', { isStandaloneNodeId: true }, true],
   [
     'a standalone node',

@@ -13,9 +13,9 @@ import {
 } from '../../../functions/backups/choose-backup.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
-import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { ago, manifest as aManifest } from './a-backup.ts';
+import { aRestoreContext } from './a-situation.ts';
 
 const { catalog: cache } = config.backups ?? {};
 if (!cache) throw new Error('the demo names its cache catalog');
@@ -117,19 +117,9 @@ test('a backup with less than a tenth of the bytes of the previous one is suspec
 });
 
 test('clients can be moved to a cluster while ElastiCache makes a snapshot of it, but not while it is created', () => {
-  const planFor = (status: string) => {
-    const place = {
-      region: 'us-west-2',
-      replicationGroupId: 'catalog-usw2',
-      servingRegion: undefined,
-      elsewhere: undefined,
-    };
-    const request = { cache: 'catalog', existing: true };
-    return planRestore(
-      { ...place, deployment: unnamedDeployment, request, backups: [], cluster: { status }, now: new Date() },
-      () => undefined,
-    );
-  };
+  const request = { cache: 'catalog', existing: true };
+  const planFor = (status: string) =>
+    planRestore(aRestoreContext({ request, backups: [], cluster: { status } }), () => undefined);
   expect(planFor('snapshotting').blockers).toEqual([]);
   expect(planFor('creating').blockers).toEqual(['catalog-usw2 is creating. Wait until it is available']);
 });

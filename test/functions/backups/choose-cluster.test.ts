@@ -1,17 +1,8 @@
 import { expect, test } from '@jest/globals';
-import {
-  chooseRestoreTarget,
-  listRecoveryClusters,
-  listRestoreTargets,
-} from '../../../functions/backups/advice/restore-targets.ts';
 import { getIdIfSpare, toCluster, withKnownSpares } from '../../../functions/backups/clusters.ts';
 import { findLocalCluster } from '../../../functions/backups/parameter/local-cluster.ts';
-import {
-  type Candidate,
-  type ClusterChoiceInput,
-  chooseCluster,
-} from '../../../functions/backups/restore/choose-cluster.ts';
 import { findDepartureTime } from '../../../functions/backups/restore/compare-clusters.ts';
+import { chooseSlot } from '../../../functions/backups/situation/choose-slot.ts';
 import { checkAbandonedSource } from '../../../functions/backups/take/suspect-backup.ts';
 import { applyCutover } from '../../../functions/backups/watch/cluster-record.ts';
 import { type Cluster, getSpareId } from '../../../functions/contract/backup-clusters.ts';
@@ -22,13 +13,16 @@ import {
   ago,
   answered,
   aRestoration,
+  aRun,
   atHome,
   denied,
   home,
+  manifest,
   now,
   spare,
   withSpare,
 } from './a-backup.ts';
+import { aCluster, aSituation, hadClients, stored } from './a-situation.ts';
 
 /** Builds a parameter that has pointed to a cluster since a given time. */
 const to = ({ region, id }: Cluster, counter = 1, sinceMs = 0) => ({
@@ -39,57 +33,56 @@ const to = ({ region, id }: Cluster, counter = 1, sinceMs = 0) => ({
   promotedAt: ago(sinceMs),
 });
 
-const free = { cluster: undefined, isUsed: undefined, isPublishedCluster: false, isUnknown: false };
-const made = (status: string, backup?: string) => ({
-  ...free,
-  cluster: { status, ...(backup && { backup }) },
-  isUsed: false,
-});
-const [named, left] = [
-  { ...made('available'), isUsed: true, isPublishedCluster: true },
-  { ...made('available', 'b'), isUsed: true },
-];
+interface Id {
+  readonly view?: { readonly status: string; readonly backup?: string | undefined };
+  readonly facts?: object;
+  readonly isActive?: true;
+}
+const free: Id = {};
+const made = (status: string, backup?: string): Id => ({ view: { status, backup } });
+const named: Id = { ...made('available'), facts: hadClients(), isActive: true };
+const left = { ...made('available', 'b'), facts: hadClients() };
 const [waiting, older] = [made('available', 'b'), made('available', 'a')];
 const existing = { request: { existing: true } };
 
-type Id = Omit<Candidate, 'id'>;
-
-test.each<[string, string, Id, Id, Partial<ClusterChoiceInput>]>([
+test.each<[string, string, Id, Id, Parameters<typeof aSituation>[0] & { request?: object }]>([
   ['the first cluster has the clients', 'spare', named, free, {}],
   ['the spare has them', 'first', free, named, {}],
   ['both ids are taken', 'first', left, named, {}],
-  ['the other Region does not recognise the spare', 'first', named, { ...free, isUnknown: true }, {}],
-  ['the active cluster was deleted', 'spare', free, { ...free, isPublishedCluster: true }, {}],
+  ['the other Region does not recognise the spare', 'first', named, { facts: { isUnreported: true } }, {}],
+  ['the active cluster was deleted', 'spare', free, { isActive: true }, {}],
   ['clients are elsewhere, and have left a cluster', 'spare', left, free, {}],
   ['a run has died while ElastiCache creates its cluster', 'spare', free, made('creating', 'a'), {}],
   ['a run has died after that', 'spare', free, waiting, {}],
   ['an unused cluster comes from another backup', 'first', free, older, {}],
-  ['another run is working on that cluster', 'spare', free, older, { isEarlierRestoreRunning: true }],
+  ['another run is working on that cluster', 'spare', free, older, { run: { ...aRun, region: home } }],
   ['a cluster of this backup has failed', 'spare', made('create-failed', 'b'), free, {}],
   ['a cluster of this backup is being deleted', 'spare', made('deleting', 'b'), free, {}],
-  ['no parameter says whether clients use the spare', 'spare', free, left, { isUnpublished: true }],
-  ['there is no parameter and no cluster', 'first', free, free, { isUnpublished: true }],
-  ['the request specifies the active cluster', 'first', named, free, { request: { clusterId: 'first' } }],
+  ['no parameter says whether clients use the spare', 'spare', free, left, { active: undefined }],
+  ['there is no parameter and no cluster', 'first', free, free, { active: undefined }],
+  ['the request specifies the active cluster', 'first', named, free, { request: { clusterId: atHome.id } }],
   ['a move finds no cluster', 'first', free, free, existing],
   ['a move finds one', 'spare', free, left, existing],
   ['a move finds one that awaits clients', 'spare', named, older, existing],
   ['that move is repeated', 'ask', left, named, existing],
   ['a move finds two that await clients', 'ask', older, waiting, existing],
-  ['a move cannot read whether one has had clients', 'ask', named, { ...older, isUsed: undefined }, existing],
+  [
+    'a move cannot read whether one has had clients',
+    'ask',
+    named,
+    { ...older, facts: { history: undefined } },
+    existing,
+  ],
 ])('if %s, the choice is: %s', (_, expected, first, second, more) => {
-  const candidates = [
-    { ...first, id: 'first' },
-    { ...second, id: 'spare' },
-  ] as const;
-  const chosen = chooseCluster({
-    request: {},
-    candidates,
-    backup: 'b',
-    isUnpublished: false,
-    isEarlierRestoreRunning: false,
+  const inUse = first.isActive ? atHome : second.isActive ? spare : abroad;
+  const situation = aSituation({
+    active: { ...inUse, condition: 'dead' },
+    clusters: [aCluster(atHome, first.view, first.facts), aCluster(spare, second.view, second.facts)],
+    regions: [{ region: home, backups: { value: [stored({ ...manifest, backup: 'b' })] } }],
     ...more,
   });
-  expect(chosen.isAmbiguous ? 'ask' : chosen.id).toBe(expected);
+  const { isAmbiguous, id } = chooseSlot(situation, home, more.request ?? {});
+  expect(isAmbiguous ? 'ask' : id === spare.id ? 'spare' : 'first').toBe(expected);
 });
 
 test('the host in a parameter distinguishes the spare from the first cluster', () => {
@@ -106,24 +99,6 @@ test.each([
   [spare.id, [], spare],
 ])('the usable spare is %s if the other Region reports %j and clients use %j', (id, reported, inUse) => {
   expect(getSpareId(withKnownSpares(withSpare, { reported, inUse }), home)).toBe(id);
-});
-
-test('a cache stays in its Region only while that Region responds', () => {
-  expect(listRestoreTargets(withSpare, { ...atHome, condition: 'dead' })).toEqual([spare]);
-  expect(listRestoreTargets(withSpare, { ...atHome, condition: 'unseen' })).toEqual([abroad]);
-  expect(listRecoveryClusters(withSpare, abroad)).toEqual([atHome, spare]);
-});
-
-test.each([
-  [spare.id, 'available', undefined],
-  [atHome.id, undefined, 'available'],
-  [spare.id, undefined, 'creating'],
-])('pages refer to %s if the first cluster is %s and the spare is %s', (id, first, second) => {
-  const seen = (cluster: Cluster, status?: string) => ({
-    ...cluster,
-    view: answered(status ? { status } : undefined),
-  });
-  expect(chooseRestoreTarget([seen(atHome, first), seen(spare, second)]).id).toBe(id);
 });
 
 const [present, absent] = [answered({ status: 'available' }), { ...denied, code: 'ReplicationGroupNotFoundFault' }];

@@ -1,15 +1,14 @@
 import { expect, test } from '@jest/globals';
 import { type Condition, getClusterCondition } from '../../../functions/backups/advice/condition.ts';
-import {
-  checkRecoveryRegionClusters,
-  listPersistentBlockers,
-} from '../../../functions/backups/checks/recovery-region.ts';
+import { listPersistentBlockers } from '../../../functions/backups/checks/findings.ts';
 import { evaluateCacheParameter } from '../../../functions/backups/parameter/trust.ts';
 import { findClusterInUse, findReasonToSkipCutover } from '../../../functions/backups/restore/client-location.ts';
+import { listClusterFindings } from '../../../functions/backups/situation/readiness.ts';
+import { markUnreported } from '../../../functions/backups/situation/slots.ts';
 import { classifyReads } from '../../../functions/backups/watch/signals.ts';
-import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
-import { abroad, aDoubt, answered, atHome, away, catalog, denied, home, now, spare, withSpare } from './a-backup.ts';
+import { abroad, aDoubt, answered, atHome, away, catalog, denied, home, spare, withSpare } from './a-backup.ts';
+import { aCluster, aSituation } from './a-situation.ts';
 
 test.each([
   ['OOM', 'refusing'],
@@ -97,31 +96,39 @@ test('a cluster that accepts writes is not the active cluster if DNS shows its s
   expect(findClusterInUse(read as never)).toMatchObject({ region: away, condition: 'unseen' });
 });
 
-const place = { name: 'catalog', cache: catalog, inUse: abroad, now };
-const adviceOf = (more: object, cluster = {}): string =>
-  checkRecoveryRegionClusters({
-    ...place,
-    clusters: [{ id: 'one', cluster: { status: 'available', backup: 'b', ...cluster } }],
-    deployment: unnamedDeployment,
-    region: home,
-    ...more,
-  })
+const adviceOf = (
+  { region = home, ...more }: Parameters<typeof aSituation>[0] & { region?: string; hasGdf?: boolean },
+  cluster = {},
+): string =>
+  listClusterFindings(
+    aSituation({
+      cache: catalog,
+      active: { ...abroad, condition: 'served' },
+      clusters: [aCluster(region === home ? atHome : abroad, { backup: 'b', ...cluster })],
+      ...more,
+    }),
+    { region, ...more },
+  )
     .map(({ todo }) => todo)
     .join();
 
+const copy = { sourceDatastore: 'sessions', active: undefined };
+
 test('no finding deletes a member of a Global Datastore, or moves clients to a copy', () => {
-  expect(adviceOf({})).toMatch(/--existing.*delete it, run: gdf cleanup catalog. Without gdf/);
+  expect(adviceOf({})).toMatch(/--existing.*deleted, run: gdf cleanup catalog-use1 --dry-run. Without gdf/);
   expect(adviceOf({}, { status: 'modifying' })).not.toContain('aws ');
   expect(adviceOf({}, { status: 'create-failed' })).toContain('delete it (aws');
   expect(adviceOf({}, { globalReplicationGroupId: 'g' })).not.toMatch(/delete/);
   expect(adviceOf({}, { status: 'deleting' })).toMatch(/^(?!.*delete it).*Wait until/);
-  expect(adviceOf({ clusters: [{ id: 'one' }] })).toMatch(/^To fix this, add this/);
-  expect(adviceOf({ hasGdf: true }, { backup: undefined })).toMatch(/delete it, run: gdf cleanup one$/);
-  expect(adviceOf({}, { backup: undefined })).toMatch(/delete it, run: gdf cleanup one\. Without gdf/);
-  expect(adviceOf({ hasGdf: true })).toMatch(/^(?!.*aws ).*idle and delete it, run: gdf cleanup catalog/);
-  expect(adviceOf({ hasGdf: true, isCopy: true, region: away })).toContain('delete it (aws');
-  expect(adviceOf({ isCopy: true })).toBe('');
-  expect(adviceOf({ isCopy: true, region: away })).toMatch(/^(?!.*--existing).*delete it/);
+  expect(adviceOf({ clusters: [] })).toMatch(/^To fix this, add this/);
+  expect(adviceOf({ hasGdf: true }, { backup: undefined })).toMatch(
+    /deleted, run: gdf cleanup catalog-use1 --dry-run$/,
+  );
+  expect(adviceOf({}, { backup: undefined })).toMatch(/deleted, run: gdf cleanup catalog-use1 --dry-run\. Without gdf/);
+  expect(adviceOf({ hasGdf: true })).toMatch(/^(?!.*aws ).*deleted, run: gdf cleanup catalog/);
+  expect(adviceOf({ hasGdf: true, ...copy, region: away })).toContain('delete it (aws');
+  expect(adviceOf({ ...copy })).toBe('');
+  expect(adviceOf({ ...copy, region: away })).toMatch(/^(?!.*--existing).*delete it/);
 });
 
 const [restored, foreign] = [{ status: 'available', backup: 'b' }, { status: 'available' }];
@@ -132,14 +139,13 @@ test.each([
   ['^$', undefined, [foreign, restored], [spare]],
   ['^$', atHome, [foreign, undefined], undefined],
   ['Deploy the same configuration', atHome, [foreign, undefined], [atHome]],
-  ['--cluster-id catalog-use1 .*gdf cleanup', spare, [foreign, restored], [spare]],
+  ['--cluster-id catalog-use1\\..*gdf cleanup', spare, [foreign, restored], [spare]],
   ['Choose a different ID in restore.us-east-1.spare', atHome, [foreign, foreign], [spare]],
 ])('a Region with a spare needs a free id that both Regions know: %s', (words, inUse, [first, second], reported) => {
-  const clusters = [
-    { ...atHome, cluster: first },
-    { ...spare, cluster: second },
-  ];
-  expect(adviceOf({ cache: withSpare, inUse, clusters, reported })).toMatch(new RegExp(words));
+  const clusters = markUnreported(withSpare, [aCluster(atHome, first), aCluster(spare, second)], reported);
+  expect(adviceOf({ cache: withSpare, active: inUse && { ...inUse, condition: 'served' }, clusters })).toMatch(
+    new RegExp(words),
+  );
 });
 
 test("in an outage, a cluster's current state is used instead of the result of the last check", () => {

@@ -7,19 +7,18 @@ import {
 } from '../../../functions/backups/choose-backup.ts';
 import { describeCutoverRisk } from '../../../functions/backups/restore/compare-clusters.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
-import { getEmptyRestoreTime, getResumeOptions } from '../../../functions/backups/restore/empty.ts';
+import { getEmptyRestoreTime } from '../../../functions/backups/restore/empty.ts';
 import { evaluateRestoredCluster } from '../../../functions/backups/restore/evaluate-restored.ts';
 import { formatNote } from '../../../functions/backups/restore/notes.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
-import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
 import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import { formatRestoreSummary } from '../../../functions/backups/summary.ts';
 import { applyCutover } from '../../../functions/backups/watch/cluster-record.ts';
-import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { CompletedCutovers } from '../../../functions/contract/lineage.ts';
 import type { RestoreState, StartedRestore } from '../../../functions/contract/restore.ts';
 import { ago, aRestoration, aRun, away, counted, home, manifest, now, withSpare } from './a-backup.ts';
+import { aRestoreContext, type RunFacts } from './a-situation.ts';
 
 const backupOf = (name: string, ageMs: number, more: Partial<StoredBackup> = {}): StoredBackup => ({
   ...{ name, bucket: 'b', keys: [], at: now.getTime() - ageMs, missing: [] },
@@ -30,13 +29,8 @@ const suspect = backupOf('suspect', 1, {
   manifest: { ...manifest, backup: 'suspect', port: 7000, doubt: 'it is small' },
 });
 
-const planned = (more: Partial<RestoreContext>, request: object = { empty: true }) => {
-  const facts: RestoreContext = {
-    ...{ deployment: unnamedDeployment, region: away, replicationGroupId: 'catalog-usw2', now },
-    ...{ backups: [backupOf('good', 2)], cluster: undefined, servingRegion: undefined },
-    request: { cache: 'catalog', ...request },
-    ...more,
-  };
+const planned = (more: RunFacts, request: object = { empty: true }) => {
+  const facts = aRestoreContext({ backups: [backupOf('good', 2)], request: { cache: 'catalog', ...request }, ...more });
   const wanted = { cache: withSpare, region: away, empty: facts.request.empty };
   const plan = planRestore(facts, (backup) => buildCreateRequest(backup, wanted));
   return { ...plan, notes: plan.notes.map(formatNote) };
@@ -48,12 +42,12 @@ test('an empty cluster gets the settings of the latest manifest, even a suspect 
   expect(planned({ backups })).toMatchObject({ blockers: [], order: { port: 7000, backup: 'nothing', files: [] } });
 });
 
-test.each<[string, Partial<RestoreContext>]>([
+test.each<[string, RunFacts]>([
   ['^there is no backup in this Region', { backups: [] }],
   ['^a copy of the datastore sessions', { sourceDatastore: 'sessions' }],
-  ['^a restore from a backup is in progress', { run: aRun }],
+  ['^a restore is in progress', { run: aRun }],
   ['^$', { run: { ...aRun, asked: { existing: true } } }],
-  ['created from good.*still need an empty one', cluster('creating', 'good')],
+  ['created from good.*still need this restore', cluster('creating', 'good')],
   ['^$', cluster('creating')],
   ['^$', { ...cluster('available'), isUsed: false }],
   ['clients have changed its data', { ...cluster('available'), isUsed: true }],
@@ -63,9 +57,9 @@ test.each<[string, Partial<RestoreContext>]>([
   expect(planned(facts).blockers.join()).toMatch(new RegExp(words));
 });
 
-test.each<[string, Partial<RestoreContext>]>([
+test.each<[string, RunFacts]>([
   ['^a restore without data is in progress', { run: { ...aRun, asked: { empty: true } } }],
-  ['created without data.*still need good', cluster('creating')],
+  ['created without data.*still need this restore', cluster('creating')],
 ])('a restore of a backup never continues with an empty cluster: %s', (words, facts) => {
   expect(planned(facts, {}).blockers.join()).toMatch(new RegExp(words));
 });
@@ -108,8 +102,7 @@ test.each([emptyRun(), emptyRun({ empty: undefined, existing: true, accept: true
 test('until an empty cache has a good backup, a request that does not specify one starts empty again', () => {
   const restores = CompletedCutovers.parse([applyCutover({ shards: [] }, { restore: emptyRun(), now }).restored]);
   const found = markSkippedBackups([backupOf('old', 60_000), backupOf('later', -60_000)], restores);
-  const sinceOf = (request: object, backups = found.slice(0, 1)) =>
-    getEmptyRestoreTime({ cache: 'catalog', ...request }, backups);
+  const sinceOf = (request: object, backups = found.slice(0, 1)) => getEmptyRestoreTime(request, backups);
   expect(sinceOf({})).toBe(ago(0));
   expect(
     sinceOf(
@@ -119,7 +112,7 @@ test('until an empty cache has a good backup, a request that does not specify on
   ).toBeUndefined();
   const others = [{ backup: 'old' }, { empty: true }, { existing: true }, { test: true }].map((each) => sinceOf(each));
   expect([...others, sinceOf({}, [...found]), sinceOf({}, [suspect])].filter(Boolean)).toEqual([]);
-  const { notes, blockers } = planned({ emptySince: ago(0), run: aRun });
+  const { notes, blockers } = planned({ emptySince: ago(0), backups: found.slice(0, 1), run: { ...aRun, asked: {} } });
   expect([notes[1], blockers]).toEqual([expect.stringMatching(/^Clients were moved to an empty cache on/), []]);
 });
 
@@ -139,11 +132,6 @@ test('a run fails if its cluster is of the other kind', () => {
   expect(judged(emptyRun(), 'nothing')()).toBeUndefined();
   expect(judged(emptyRun(), 'good')).toThrow('was created from good, not without data');
   expect(judged(aRestoration(), 'nothing')).toThrow('was created without data, not from catalog-');
-  expect([{ backup: 'nothing' }, { backup: 'good' }, undefined].map(getResumeOptions)).toEqual([
-    { empty: true },
-    {},
-    {},
-  ]);
 });
 
 const inUse = (condition: 'served' | 'dead', more = {}) => ({

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
 import { formatForPager, resolutionNotes } from '../../../functions/aws/page-formats.ts';
 import { findIncidentExpectingLoss, getExpectedLossKey } from '../../../functions/backups/watch/expected-loss.ts';
-import type { ObservedCacheOutage } from '../../../functions/backups/watch/observed-outage.ts';
 import { buildCacheDownPage } from '../../../functions/backups/watch/outage-pages.ts';
 import type { Outage } from '../../../functions/contract/journal.ts';
 import { getPageAlerts, listIncidentsAfterPage } from '../../../functions/paging/incidents.ts';
 import { messageOf } from '../../support/printed.ts';
 import { ago, answered, aRun, atHome, home, now, withSpare } from './a-backup.ts';
+import { anOutage, type SeenOutage } from './a-situation.ts';
 
 const downSince = ago(180_000);
 const key = `ALARM/${downSince}` as const;
@@ -22,21 +22,23 @@ const dead = { state: 'unserved', detail: 'd', isRegionUnresponsive: false, isAu
 const withoutReplicas = { ...dead, hasNoReplicas: true };
 const deleted = { used: answered(undefined) };
 
-const pageFor = (facts: Partial<ObservedCacheOutage>) =>
-  buildCacheDownPage({
-    name: 'catalog',
-    cache: withSpare,
-    localRegion: home,
-    inUse: atHome,
-    used: answered({ status: 'available' }),
-    availability: dead,
-    expectedLossKey: key,
-    outage: downSince,
-    now,
-    ...facts,
-  });
+const pageFor = (facts: Partial<SeenOutage>) =>
+  buildCacheDownPage(
+    anOutage({
+      name: 'catalog',
+      cache: withSpare,
+      localRegion: home,
+      inUse: atHome,
+      used: answered({ status: 'available' }),
+      availability: dead,
+      expectedLossKey: key,
+      outage: downSince,
+      now,
+      ...facts,
+    }),
+  );
 
-test.each<[string, Partial<ObservedCacheOutage>, RegExp]>([
+test.each<[string, Partial<SeenOutage>, RegExp]>([
   [
     'was deleted',
     deleted,
@@ -49,7 +51,7 @@ test.each<[string, Partial<ObservedCacheOutage>, RegExp]>([
   expect([pageFor(facts).opensKey, messageOf(pageFor(facts)).body]).toEqual([key, expect.stringMatching(text)]);
 });
 
-test.each<[string, Partial<ObservedCacheOutage>]>([
+test.each<[string, Partial<SeenOutage>]>([
   ['has a replica', {}],
   ['is being restored', { ...deleted, run: aRun }],
   ['is being created from a backup', { used: answered({ status: 'creating', backup: 'b' }) }],

@@ -9,8 +9,8 @@ import {
   trackFindings,
   withPageTimes,
 } from '../../../functions/backups/checks/findings.ts';
-import { checkRecoveryRegionClusters } from '../../../functions/backups/checks/recovery-region.ts';
 import { hashRestoreSettings } from '../../../functions/backups/io/records.ts';
+import { listClusterFindings } from '../../../functions/backups/situation/readiness.ts';
 import { getRecoveryRegion } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
@@ -19,7 +19,8 @@ import type { RestoreFinding } from '../../../functions/contract/restore-checks.
 import { reviewAlerts } from '../../../functions/problems/active-alerts.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import { dayMs, formatDuration, hourMs, minuteMs } from '../../../functions/shared/time.ts';
-import { ago, atHome, away, catalog, home, now } from './a-backup.ts';
+import { abroad, ago, away, catalog, home, manifest, now } from './a-backup.ts';
+import { aCluster, aSituation } from './a-situation.ts';
 
 const pass = { execution: 'one', settings: 'a', rtoSeconds: 720, rpoSeconds: 60, isDataProven: true };
 const passed = (days: number) => ({ passed: { ...pass, at: ago(days * dayMs) } });
@@ -152,13 +153,8 @@ test('the restore target is in the Region that clients are not using', () => {
 
 test('a cluster that is being restored does not block a restore', () => {
   const found = (status: string) =>
-    checkRecoveryRegionClusters({
-      deployment: unnamedDeployment,
-      name: 'catalog',
-      cache: catalog,
+    listClusterFindings(aSituation({ clusters: [aCluster(abroad, { status, backup: manifest.backup })] }), {
       region: away,
-      inUse: atHome,
-      clusters: [{ id: 'catalog-usw2', cluster: { status, backup: 'b' } }],
     });
   expect([found('creating').length, found('available').length]).toEqual([0, 1]);
 });

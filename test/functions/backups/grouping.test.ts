@@ -8,7 +8,8 @@ import {
 } from '../../../functions/backups/grouping/pages.ts';
 import { getPageIncidents } from '../../../functions/paging/incidents.ts';
 import { messageOf } from '../../support/printed.ts';
-import { ago, answered, away, catalog, counted, home, manifest, now } from './a-backup.ts';
+import { ago, atHome, away, catalog, counted, home, manifest, now } from './a-backup.ts';
+import { aSituation, stored } from './a-situation.ts';
 
 const [first, later] = [ago(240_000), ago(180_000)];
 const due = (name: string, downSince = first) => ({ name, downSince, isDue: true });
@@ -44,7 +45,13 @@ test.each([
 });
 
 const pair = { localRegion: away, remoteRegion: home, deployment: undefined };
-const withoutBackup = { incident, now, caches: [{ name: 'a', step: 'Restore', backup: answered(undefined) }] } as const;
+const lost = (name: string, ...backups: (typeof manifest)[]) =>
+  aSituation({
+    name,
+    active: { ...atHome, condition: 'unseen' },
+    regions: [home, away].map((region) => ({ region, backups: { value: backups.map(stored) } })),
+  });
+const withoutBackup = { incident, now, caches: [lost('a')] };
 
 test('the final page resolves the incident of its own deployment', () => {
   const staging = { ...pair, deployment: 'staging' };
@@ -77,8 +84,7 @@ test('a Region without settings for a restore does not offer to take the caches 
 });
 
 test('a row includes the bound only if most keys in its backup have expired', () => {
-  const listed = (name: string, expiring: number) =>
-    ({ name, step: 'Restore', backup: answered({ ...manifest, expiring, averageTtlMs: 1000 }) }) as const;
+  const listed = (name: string, expiring: number) => lost(name, { ...manifest, expiring, averageTtlMs: 1000 });
   expect(
     buildRegionDownPage(pair, { incident, now, caches: [listed('a', 10), listed('b', 2)] }).facts.slice(1),
   ).toEqual([
@@ -89,7 +95,7 @@ test('a row includes the bound only if most keys in its backup have expired', ()
 
 test('the page about timeouts names the security groups and each cache, and its resolution has the same key', () => {
   const local = { localRegion: home, remoteRegion: home, deployment: undefined };
-  const caches = ['a', 'b'].map((name) => ({ name, step: 'Restore', backup: answered(undefined) }) as const);
+  const caches = ['a', 'b'].map((name) => lost(name));
   const page = buildTimeoutsPage(local, { incident, caches, now });
   expect(messageOf(page).body).toMatch(/Connections time out.*\nCheck that the caches' security groups.*\na: .*\nb: /s);
   expect(getPageIncidents(buildRegionResolvedPage(local, incident)).toResolve).toEqual([

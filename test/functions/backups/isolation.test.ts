@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals';
-import { findPendingCutover } from '../../../functions/backups/advice/restore-targets.ts';
 import { findReasonToSkipCutover } from '../../../functions/backups/restore/client-location.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
@@ -18,7 +17,6 @@ import { composePage } from '../../../functions/paging/pages/compose.ts';
 import { configOf } from '../../simulation/assembly/shapes.ts';
 import { printed } from '../../support/printed.ts';
 import {
-  abroad,
   aDoubt,
   answered,
   aRestoration,
@@ -31,6 +29,7 @@ import {
   now,
   spare,
 } from './a-backup.ts';
+import { anOutage, aRestoreContext } from './a-situation.ts';
 
 const config = configOf('isolated');
 const cache = config.backups?.catalog ?? catalog;
@@ -51,22 +50,24 @@ const resultPage = (
     execution: 'arn:one',
     error: state.error,
     published: state.published,
+    alternatives: [{ label: 'l', region: away, input: {} }].filter(({ region }) => region !== (run.region ?? away)),
     config: { ...config, ...more },
   });
 };
 const held = (isDown: boolean) => ({ published: { held: 'why', isIsolated: true, isDown, degraded: [] } });
 const outagePage = (more: object) =>
-  buildCacheDownPage({
-    name: 'catalog',
-    cache,
-    localRegion: home,
-    inUse: atHome,
-    outage: undefined,
-    now,
-    hasFreeIdInOtherRegion: true,
-    availability: { state: 'unserved', detail: 'd', isRegionUnresponsive: false, isAuthRejected: false },
-    ...more,
-  });
+  buildCacheDownPage(
+    anOutage({
+      name: 'catalog',
+      cache,
+      localRegion: home,
+      inUse: atHome,
+      outage: undefined,
+      now,
+      availability: { state: 'unserved', detail: 'd', isRegionUnresponsive: false, isAuthRejected: false },
+      ...more,
+    }),
+  );
 const lostRegionPage = (origin: string) =>
   outagePage({
     localRegion: away,
@@ -93,18 +94,14 @@ test.each([
 test('a cutover reports the isolation and the data risk together, and accept overrides both', () => {
   const plan = (accept: boolean) =>
     planRestore(
-      {
-        deployment: config,
+      aRestoreContext({
+        cache,
         request: { cache: 'catalog', existing: true, accept },
-        region: away,
-        replicationGroupId: abroad.id,
         backups: [],
         cluster: { status: 'available' },
-        servingRegion: home,
-        isIsolated: true,
-        now,
+        isServed: true,
         sides: { from: counted(home, 900), to: counted(away, 9) },
-      },
+      }),
       () => undefined,
     );
   expect(plan(false)).toMatchObject({
@@ -145,7 +142,7 @@ test.each([
 
 const onSpare = { isIsolated: false, region: home, replicationGroupId: spare.id, inUse: inUse('dead') };
 test.each([
-  ['a dead cluster with a spare', outagePage({ restoreTarget: spare }), false],
+  ['a dead cluster with a spare', outagePage({ target: spare }), false],
   ['a dead cluster without a spare', outagePage({}), false],
   ['a deleted cluster', outagePage({ used: answered(undefined), unused: { status: 'available' } }), false],
   ['a spare that is taken', resultPage({ ...onSpare, obstacles: ['taken'] }), false],
@@ -154,7 +151,7 @@ test.each([
     resultPage({ ...onSpare, dryRun: true, backup: 'b', isInPlace: true, obstacles: ['used'] }),
     false,
   ],
-  ['a restore that would fail', outagePage({ restoreTarget: spare, blockers: [fault] }), true],
+  ['a restore that would fail', outagePage({ target: spare, blockers: [fault] }), true],
   ['a restore that has failed', resultPage(onSpare, { error }), true],
 ])('the isolated network is offered only if a restore at home is impossible: %s', (_, page, isOffered) => {
   expect(page.requests?.some(({ region }) => region === away)).toBe(isOffered);
@@ -162,14 +159,11 @@ test.each([
 
 test.each([
   [manifest.backup, true],
-  ['nothing', true],
   ['older', false],
 ])('only a cluster from the latest restore is recommended: %s', (backup, isRecommended) => {
-  const target = { ...abroad, view: answered({ status: 'available', backup }) };
-  expect(findPendingCutover([target], { cache, from: home, latestBackup: manifest.backup }) === target).toBe(
-    isRecommended,
+  expect(printed(lostRegionPage(backup).action)).toMatch(
+    isRecommended ? /then move the clients/ : /soon, restore the cache in us-west-2/,
   );
-  expect(printed(lostRegionPage(backup).action)).toMatch(isRecommended ? /then move the clients/ : /first check/);
 });
 
 test('the advice needs neither network IDs nor a DNS record', () => {
@@ -192,3 +186,21 @@ test.each([
 ])('the setting is rejected where it cannot be true: %s', (message, input) => {
   expect(() => defineConfig(input as never)).toThrow(message);
 });
+
+test.each([
+  [{ obstacles: ['taken'] }, {}, true],
+  [{}, { error }, false],
+])(
+  'the other ID in the same Region is offered only if that Region can create a cluster: %j',
+  (run, state, isOffered) => {
+    const alternatives = [{ label: 'The other ID', region: home, input: {} }];
+    const report = buildRestoreReport({ restore: aRestoration({ ...onSpare, ...run }), ...state }, now.toISOString());
+    const { requests } = buildRestoreResultPage(report, {
+      execution: 'arn:one',
+      error: Object(state).error,
+      alternatives,
+      config,
+    });
+    expect(requests?.some(({ label }) => label === 'The other ID')).toBe(isOffered);
+  },
+);

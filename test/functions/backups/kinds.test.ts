@@ -1,8 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { shouldResumeRestore } from '../../../functions/backups/advice/next-step.ts';
 import { checkPrerequisites } from '../../../functions/backups/checks/check-prerequisites.ts';
-import { checkRecoveryRegionClusters, describeTestBlocker } from '../../../functions/backups/checks/recovery-region.ts';
-import { buildUntestedCacheFinding } from '../../../functions/backups/checks/restore-test-status.ts';
 import { sumShardContents } from '../../../functions/backups/contents.ts';
 import {
   buildDeletionWaitStep,
@@ -23,9 +20,10 @@ import {
   withClusterState,
 } from '../../../functions/backups/restore/test-notes.ts';
 import { formatLimits } from '../../../functions/backups/restore/warnings.ts';
+import { adviseOnOutage } from '../../../functions/backups/situation/outage-advice.ts';
+import { describeTestBlocker, listClusterFindings } from '../../../functions/backups/situation/readiness.ts';
 import { evaluateBackup } from '../../../functions/backups/take/suspect-backup.ts';
 import { applyContentsCheck } from '../../../functions/backups/watch/cluster-record.ts';
-import { getStepGuidance } from '../../../functions/backups/watch/outage-advice.ts';
 import { formatAwsCommand, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment as deployment } from '../../../functions/contract/deployment.ts';
 import { BackupNotLoaded } from '../../../functions/contract/errors.ts';
@@ -34,6 +32,7 @@ import { buildDataLossPage } from '../../../functions/paging/pages/outage.ts';
 import { parseClusterIdFromHost } from '../../../functions/shared/host.ts';
 import { composed, printed } from '../../support/printed.ts';
 import * as a from './a-backup.ts';
+import { aCluster, alternativesTo, aRestoreContext, aSituation, type RunFacts } from './a-situation.ts';
 
 const { answered, aRestoration, atHome, away, home, manifest, now, ofServerless, serverless } = a;
 const stored = (its = ofServerless) => ({ name: its.backup, bucket: 'b', keys: [], at: 1, manifest: its, missing: [] });
@@ -215,11 +214,8 @@ test.each([
   expect([report.notes, page.facts.at(-1)]).toEqual([['Seen.'], expect.stringMatching(/Please share it/)]);
 });
 
-const planned = (more: object) => {
-  const facts = { deployment, request: { cache: 'catalog' }, region: home, replicationGroupId: atHome.id, now };
-  const found = { backups: [stored()], cluster: undefined, servingRegion: undefined };
-  return planRestore({ ...facts, ...found, ...more }, () => orderOf());
-};
+const planned = (more: RunFacts) =>
+  planRestore(aRestoreContext({ cache: serverless, target: atHome, backups: [stored()], ...more }), () => orderOf());
 const original = { kind: 'serverless', status: 'available' } as const;
 
 test.each([
@@ -239,7 +235,7 @@ test.each([
   [{ cluster: { ...original, status: 'creating' } }, true],
   [{ cluster: original }, undefined],
   [{ isPublished: true }, undefined],
-  [{ mayHaveClients: true }, undefined],
+  [{ hasStaleClients: true }, undefined],
   [{ isUnproven: false }, undefined],
 ])('a restore can prove an unproven cache only if nothing else can have written to its cluster: %j', (more, canProve) =>
   expect(planned({ isUnproven: true, ...more }).canProveCache).toBe(canProve),
@@ -254,50 +250,28 @@ test('the plan of an unproven cache says so, and warns of limits that have chang
 });
 
 const refuge = (cluster: object | undefined, more: object) => {
-  const place = { deployment, name: 'catalog', cache: serverless, region: home, inUse: a.spare, now };
-  return checkRecoveryRegionClusters({ ...place, clusters: [{ id: atHome.id, cluster: cluster as never }], ...more })[0]
-    ?.todo;
+  const facts = {
+    cache: serverless,
+    active: { ...a.spare, condition: 'served' },
+    clusters: [aCluster(atHome, cluster)],
+  } as const;
+  return listClusterFindings(aSituation({ ...facts, ...more }), { region: home, ...more })[0]?.todo;
 };
 
 test('the checks advise a test instead of deleting an unproven cache', () => {
-  expect(refuge(original, { isUnproven: true })).toContain(
-    `Keep it for now, because ${buildUntestedCacheFinding(deployment, 'catalog').detail}. ${buildUntestedCacheFinding(deployment, 'catalog').todo}`,
-  );
+  expect(refuge(original, { isUnproven: true })).toMatch(/^Keep it for now, .*unproven.*gdf backup catalog.*--test/);
   expect(refuge(original, {})).toContain('gdf cleanup');
 });
 
 test('a cluster without clients is reported if it blocks a test, even though the spare is free', () => {
-  const clusters = [
-    { id: a.abroad.id, cluster: { ...original, backup: 'older' } },
-    { id: 'free', cluster: undefined },
-  ];
-  const place = { deployment, name: 'catalog', cache: serverless, region: away, clusters, isUnproven: true, now };
-  expect(describeTestBlocker({ ...place, inUse: atHome })).toMatch(
-    /^A test cannot run while catalog-usw2.*gdf cleanup/,
-  );
-  expect(describeTestBlocker({ ...place, inUse: a.abroad })).toBeUndefined();
-});
-
-test('the long id of a standalone node is found once the node is gone', () => {
-  expect(refuge(undefined, { clusters: [{ id: 'n'.repeat(41) }] })).toMatch(/Choose a shorter ID/);
-  expect(refuge(undefined, { clusters: [{ id: 'n'.repeat(40) }] })).toBeUndefined();
-});
-
-test('the page for an outage offers a dry run instead of deleting a serverless cache that no restore made', () => {
-  const seen = {
-    name: 'catalog',
-    cache: serverless,
-    localRegion: home,
-    published: home,
-    restoreTarget: home,
-    id: atHome.id,
-    now,
-  };
-  const beside = { ...seen, inUse: a.spare, countedCluster: a.counted(home, 500), availability: {} };
-  const adviceOn = (unused: object) =>
-    JSON.stringify(getStepGuidance('CompareClusters', { ...beside, unused } as never));
-  expect(adviceOn(original)).not.toMatch(/delet/i);
-  expect(adviceOn({ ...original, backup: 'older' })).toContain('delete-serverless-cache');
+  const clusters = [aCluster(a.abroad, { ...original, backup: 'older' })];
+  const blockerIfIn = (inUse: typeof atHome) =>
+    describeTestBlocker(
+      aSituation({ cache: serverless, clusters, isUnproven: true, active: { ...inUse, condition: 'served' } }),
+      { region: away },
+    )?.todo;
+  expect(blockerIfIn(atHome)).toMatch(/^A test cannot run while catalog-usw2.*gdf cleanup/);
+  expect(blockerIfIn(a.abroad)).toBeUndefined();
 });
 
 test.each([
@@ -305,15 +279,9 @@ test.each([
   [a.withSpare, /add --node-type to: .*--fresh/, /limit/],
   [a.catalog, /use larger nodes/, /--fresh/],
 ])('a full cache gets advice that matches its kind: %#', (cache, fitting, other) => {
-  const seen = {
-    name: 'catalog',
-    cache,
-    inUse: atHome,
-    published: home,
-    restoreTarget: away,
-    availability: { refusal: 'OOM' },
-  };
-  const { action = '', facts } = getStepGuidance('EndRefusal', seen as never);
+  const { action, facts } = adviseOnOutage(
+    aSituation({ cache, active: { ...atHome, condition: 'refusing', refusal: 'OOM' } }),
+  );
   const text = [action, ...facts].map((each) => print(deployment, each)).join();
   expect([fitting.test(text), other.test(text)]).toEqual([true, false]);
 });
@@ -437,57 +405,22 @@ test.each(['ClusterRefused', 'RestoreFailed'])(
   },
 );
 
-test.each([
-  [{ status: 'create-failed', backup: 'b' }, 1],
-  [{ status: 'deleting', backup: 'b' }, 0],
-  [{ status: 'create-failed' }, 0],
-])('the outage page includes the deletion of a cluster %j: %i', (unused, count) => {
-  const seen = {
-    name: 'catalog',
-    cache: serverless,
-    inUse: atHome,
-    published: home,
-    restoreTarget: home,
-    id: a.spare.id,
-    unused,
-  };
-  expect(getStepGuidance('ClearRefuge', { ...seen, availability: {} } as never).commands).toHaveLength(count);
-});
-
-test.each([
-  [home, 'create-failed', false],
-  [home, 'deleting', false],
-  [home, 'creating', true],
-  [away, 'create-failed', true],
-])(
-  'a stopped restore in the home Region, while the restore target in %s is %s, is resumed: %s',
-  (region, status, isWorth) => {
-    const stopped = { ...a.aRun, region: home, asked: {} };
-    expect(shouldResumeRestore(stopped, { published: home, target: { region, status } })).toBe(isWorth);
-  },
-);
-
-test.each([
-  [home, { region: home, status: 'available' }, true],
-  [home, { region: home, status: undefined }, false],
-  [home, { region: away, status: 'available' }, false],
-  [away, { region: home, status: undefined }, true],
-])('a stopped cutover to %s, with the restore target %j, is resumed: %s', (region, target, isWorth) => {
-  const stopped = { ...a.aRun, region, asked: { existing: true } };
-  expect(shouldResumeRestore(stopped, { published: home, target })).toBe(isWorth);
-});
-
 test.each([false, true])(
   'a failed restore offers the other Region unless that Region is not responding: %s',
   (isAlone) => {
     const error = { Error: 'RestoreFailed', Cause: 'no' };
     const inUse = { ...atHome, condition: 'dead', detail: 'd' } as const;
+    const alternatives = alternativesTo(
+      { to: a.spare },
+      isAlone ? { regions: [{ region: away, parameter: 'failed' }] } : {},
+    );
     const restore = aRestoration({ region: home, replicationGroupId: a.spare.id, inUse, isAlone });
     const config = { datastores: {}, backups: { catalog: a.withSpare } } as never;
     const { requests = [] } = buildRestoreResultPage(buildRestoreReport({ restore, error }, a.ago(0)), {
       execution: 'e',
       error,
       config,
+      alternatives,
     });
     expect(requests.some(({ region }) => region === away)).toBe(!isAlone);
   },
@@ -525,4 +458,12 @@ test('a cutover within the other Region warns that applications in the home Regi
     config,
   ).facts;
   expect(print(deployment, first)).toMatch(/^Applications in us-east-1 can use a cluster in us-west-2 only if/);
+});
+
+test.each([
+  [41, expect.stringMatching(/Choose a shorter ID/)],
+  [40, undefined],
+])('the id of a standalone node with %i characters is checked once the node is gone', (length, todo) => {
+  const replicationGroups = { ...serverless.replicationGroups, [home]: 'n'.repeat(length) };
+  expect(refuge(undefined, { cache: { ...serverless, replicationGroups } })).toEqual(todo);
 });

@@ -13,7 +13,8 @@ import { buildRestoreReport } from '../../../functions/backups/restore/restore-r
 import { getRating, getStatements, print } from '../../../functions/contract/advice.ts';
 import { StartedRestore } from '../../../functions/contract/restore.ts';
 import { printed } from '../../support/printed.ts';
-import { ago, aRestoration, manifest, now } from './a-backup.ts';
+import { ago, aRestoration, manifest } from './a-backup.ts';
+import { aRestoreContext } from './a-situation.ts';
 
 const { backup, dataFrom } = manifest;
 const notesOf = (...notes: RestoreNote[]) =>
@@ -53,7 +54,7 @@ test('a note whose values this version cannot read keeps its stored sentence and
 });
 
 test('a backup without keys is a loss, unlike any other key count', () => {
-  const facts = { now, request: { cache: 'catalog' }, backups: [] } as never;
+  const facts = aRestoreContext({ backups: [] });
   const severities = [0, 3].map((keys) =>
     notesOf(...getBackupNotes({ ...manifest, keys }, facts).slice(-1)).map(getRating),
   );

@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { adviseOnOldCluster, findOldClusterProblem } from '../../../functions/backups/old-clusters/advice.ts';
 import {
   evaluateOldCluster,
   getDeadlines,
   historyMs,
   isOldCluster,
 } from '../../../functions/backups/old-clusters/writes.ts';
+import { adviseOnOldCluster, findOldClusterProblem } from '../../../functions/backups/situation/old-cluster.ts';
 import { joinAdvice, print } from '../../../functions/contract/advice.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { abroad, answered, atHome, away, denied, home, spare, withSpare } from './a-backup.ts';
@@ -96,7 +96,12 @@ test.each([
   ['a recreated original', atHome, false, false, true],
   ['an original that awaits its cutover', atHome, false, true, false],
 ])('%s is watched or not', (_, cluster, hasHadClients, isAwaitingCutover, expected) =>
-  expect(isOldCluster(withSpare, { ...cluster, hasHadClients, isAwaitingCutover })).toBe(expected),
+  expect(
+    isOldCluster(withSpare, cluster, {
+      lastKeyCount: hasHadClients ? 1 : undefined,
+      restored: isAwaitingCutover ? Object() : undefined,
+    }),
+  ).toBe(expected),
 );
 
 const parameter = { primaryRegion: away, primary: `${abroad.id}.example` } as never;

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { adviseOnLateRestore } from '../../../functions/backups/advice/late-restore.ts';
 import { findReportedTimeout } from '../../../functions/backups/restore/notes.ts';
+import { adviseOnLateRestore } from '../../../functions/backups/situation/late-restore.ts';
 import { buildCacheDownPage } from '../../../functions/backups/watch/outage-pages.ts';
 import { planOutage } from '../../../functions/backups/watch/plan-outage.ts';
 import type { Outage } from '../../../functions/contract/journal.ts';
@@ -21,6 +21,7 @@ import {
   spare,
   withSpare,
 } from './a-backup.ts';
+import { anOutage, aSituation } from './a-situation.ts';
 
 const down = { state: 'unserved', detail: 'd', isRegionUnresponsive: false, isAuthRejected: false } as const;
 const lockedOut = { ...down, timeout: 'connect' } as const;
@@ -33,14 +34,14 @@ const outage = {
   outage: undefined,
   now,
 };
-const pageOf = (more: object) => composed(buildCacheDownPage({ ...outage, ...more }));
+const pageOf = (more: object) => composed(buildCacheDownPage(anOutage({ ...outage, ...more })));
 const textOf = ({ action, facts }: ReturnType<typeof composed>) => [action, ...facts].map(printed).join('\n');
 
 test('during a possible lockout, the security groups come first, and only a dry run is offered without a condition', () => {
   const page = pageOf({ availability: lockedOut });
   expect(printed(page.action)).toMatch(/^First check the security groups/);
   expect(page.runbookSections[0]).toBe('Health checks time out');
-  expect(page.requests?.map(({ input, condition }) => input.dryRun ?? condition)).toEqual([true, 'once', true]);
+  expect(page.requests?.map(({ input, condition }) => input.dryRun ?? condition)).toEqual([true, 'once', 'once']);
   expect(pageOf({ availability: lockedOut, run: aRun }).requests).toEqual([]);
 });
 
@@ -61,25 +62,29 @@ test('a report has the timeout of its test write, unless an earlier release wrot
 
 test('a dead cluster in the way is deleted with a snapshot, unless the cache is unproven', () => {
   const countedCluster = { ...counted(home), isUnresponsive: true };
-  const blocked = { inUse: spare, restoreTarget: atHome, unused: { status: 'available' }, countedCluster };
+  const blocked = { inUse: spare, target: atHome, unused: { status: 'available' }, countedCluster };
   const page = pageOf(blocked);
   expect(page.commands.map(({ command }) => printed(command)).join()).toMatch(
     /create-snapshot.*available && .*delete-/,
   );
-  expect(page.requests).toMatchObject([{ purpose: 'ReplaceCluster', input: { cache: 'catalog' } }]);
-  expect(textOf(pageOf({ ...blocked, cache: { ...withSpare, kind: 'serverless' } }))).not.toMatch(/delete/);
+  expect(page.requests).toMatchObject([{ purpose: 'ReplaceCluster', input: { cache: 'catalog' } }, { region: away }]);
+  expect(textOf(pageOf({ ...blocked, isUnproven: true }))).not.toMatch(/delete/);
 });
 
-const late = { ...aRun, region: home, startedAt: ago(30 * minuteMs) };
+const late = { ...aRun, region: home, asked: { backup: manifest.backup }, startedAt: ago(30 * minuteMs) };
 
 test.each([
   ['is not late yet', { run: { ...late, startedAt: ago(29 * minuteMs) } }, /^$/],
-  ['is late', {}, /stop-execution --region us-east-1 .*gdf restore catalog --region us-west-2 --backup b$/],
-  ['is late while the other Region is down', { unreachableRegion: away }, /Support\.$/],
+  ['is late', {}, /stop-execution --region us-east-1 .*gdf restore catalog --region us-west-2 --backup catalog-\d+$/],
+  [
+    'is late while the other Region is down',
+    { regions: [{ region: away, parameter: 'failed' as const }] },
+    /Support\.$/,
+  ],
   ['is late in the only configured Region', { cache: catalog, run: { ...late, region: away } }, /Support\.$/],
 ])('the alternative to a restore that %s', (_, more, advice) => {
   expect(
-    adviseOnLateRestore({ ...outage, run: late, unreachableRegion: undefined, ...more })
+    adviseOnLateRestore(aSituation({ run: late, ...more }))
       .map(printed)
       .join(' '),
   ).toMatch(advice);
@@ -97,16 +102,15 @@ test.each([
   [/If neither Region has a backup, create an empty cluster with the same ID/, 0, answered(undefined)],
 ])('the page about a deleted cluster advises %s, with %d restores to try', (action, requests, backup) => {
   const page = pageOf({ used: answered(undefined), backup });
-  expect([printed(page.action), page.requests?.length ?? 0]).toEqual([expect.stringMatching(action), requests]);
+  expect([printed(page.action), page.requests?.length]).toEqual([expect.stringMatching(action), requests]);
 });
 
 test.each([home, away])(
   '%s advises recreating a deleted cluster without backups or restore settings',
   (localRegion) => {
     const page = pageOf({ cache: catalog, localRegion, used: answered(undefined), backup: answered(undefined) });
-    expect([printed(page.action), page.requests]).toEqual([
-      expect.stringMatching(/create an empty cluster/),
-      undefined,
-    ]);
+    expect(printed(page.action)).toMatch(/create an empty cluster/);
+    // Only the recovery Region can restore it, and the home Region has not seen that Region's backups.
+    expect(page.requests).toMatchObject(localRegion === home ? [{ region: away, input: { dryRun: true } }] : []);
   },
 );

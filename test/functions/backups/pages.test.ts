@@ -4,6 +4,7 @@ import { buildFindingsPage, buildFindingsResolvedPage } from '../../../functions
 import { withNotes } from '../../../functions/backups/restore/notes.ts';
 import { buildRestoreProgressPage, buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
+import type { RestoreResult } from '../../../functions/backups/restore/restore-result.ts';
 import { buildBackupPage } from '../../../functions/backups/take/backup-page.ts';
 import {
   buildCacheMovedPage,
@@ -36,17 +37,26 @@ import {
   spare,
   withSpare,
 } from './a-backup.ts';
+import { alternativesTo, anOutage, type SeenOutage } from './a-situation.ts';
+
+const downPage = (outage: SeenOutage) => buildCacheDownPage(anOutage(outage));
+const recoveredPage = (outage: SeenOutage) => buildCacheRecoveredPage(anOutage(outage));
 
 const copy = { ...catalog, replicationGroups: { [home]: 'sessions-use1', [away]: 'copy' } };
 
 const configOf = (cache: typeof catalog) => ({ ...bare, backups: { catalog: cache } });
 
-const ending = (restore: Partial<StartedRestore>, state: Omit<RestoreState, 'restore'> = {}, cache = catalog): Page => {
+const ending = (
+  { alternatives, ...restore }: Partial<StartedRestore & Pick<RestoreResult, 'alternatives'>>,
+  state: Omit<RestoreState, 'restore'> = {},
+  cache = catalog,
+): Page => {
   const report = buildRestoreReport({ restore: aRestoration(restore), ...state }, now.toISOString());
   return buildRestoreResultPage(report, {
     execution: 'arn:one',
     error: state.error,
     published: state.published,
+    alternatives,
     config: { ...config, backups: { catalog: cache } },
   });
 };
@@ -92,7 +102,7 @@ const doubted = { ...seen, suspectParameter: aDoubt, trusted: atHome, availabili
 const onSpare = { region: home, replicationGroupId: spare.id };
 const beside = (condition: ClusterInUse['condition']) => ({ ...onSpare, inUse: { ...atHome, condition, detail: 'd' } });
 const unpeered = { ...withSpare, restore: both.restore };
-const dead = { ...seen, localRegion: home, cache: withSpare, restoreTarget: spare, hasFreeIdInOtherRegion: true };
+const dead = { ...seen, localRegion: home, cache: withSpare, target: spare };
 const warning = { reason: 'RestoreDiffers', subject: 'dns', detail: 'd', todo: 't' };
 const backup = { cache: 'catalog', region: home, reason: 'r', removed: [], closedAt: ago(0) };
 
@@ -100,12 +110,12 @@ const backup = { cache: 'catalog', region: home, reason: 'r', removed: [], close
 test.each<[string, Page, cache?: typeof catalog]>([
   [
     'ALARM||restore the cache in us-east-1|only if they have a network path to it.*latest backup:.*--region us-east-1.*us-west-2, if that is not possible.*--region us-west-2',
-    buildCacheDownPage(dead),
+    downPage(dead),
     withSpare,
   ],
   [
-    'ALARM||move the clients to catalog-usw2|',
-    buildCacheDownPage({
+    'ALARM||restore a backup by name in us-east-1|can use catalog-usw2 instead',
+    downPage({
       ...seen,
       cache: both,
       used: answered(undefined),
@@ -114,34 +124,38 @@ test.each<[string, Page, cache?: typeof catalog]>([
     }),
   ],
   [
-    'ALARM|||still responds.*gdf status catalog.*us-east-1 is not responding .the run stops.*us-east-1 is not responding:.*--accept',
-    buildCacheDownPage({ ...unseen, unused: { status: 'available' }, countedCluster: counted(away, 9) }),
+    'ALARM|||us-east-1 is not responding, even .*the run stops(?!.*--accept)',
+    downPage({
+      ...answering({ state: 'unknown', isRegionUnresponsive: true }),
+      unused: { status: 'available' },
+      countedCluster: counted(away, 9),
+    }),
   ],
   [
     'ALARM|||^(?!.*the cache in us-east-1 (still )?.*respond)',
-    buildCacheDownPage({ ...dead, unused: { status: 'available' }, countedCluster: { ...counted(home, 9), ...spare } }),
+    downPage({ ...dead, unused: { status: 'available' }, countedCluster: { ...counted(home, 9), ...spare } }),
   ],
   [
-    'ALARM||fix the problems that block a restore in us-west-2|no good backup in us-west-2',
-    buildCacheDownPage({ ...seen, backup: answered(undefined) }),
+    'ALARM||us-east-1 needs a deployment|no good backup in us-west-2',
+    downPage({ ...seen, backup: answered(undefined) }),
   ],
   [
     'ALARM||soon, restore the cache in us-west-2|no good backup in us-east-1',
-    buildCacheDownPage({ ...seen, localRegion: home, backup: answered(undefined) }),
+    downPage({ ...seen, localRegion: home, backup: answered(undefined) }),
   ],
-  ['ALARM|||^(?!.*us-west-2)', buildCacheDownPage({ ...dead, hasFreeIdInOtherRegion: false })],
+  ['ALARM|||^(?!.*us-west-2)', downPage({ ...dead, isOtherRegionDown: true })],
   [
-    'ALARM||or delete catalog-use1-b|--cluster-id catalog-use1-b.*--region us-west-2.*--replication-group-id catalog-use1-b',
-    buildCacheDownPage({ ...dead, unused: { status: 'available' }, countedCluster: { ...counted(home, 9), ...spare } }),
+    'ALARM||move the clients to catalog-use1-b|--cluster-id catalog-use1-b.*--region us-west-2.*--replication-group-id catalog-use1-b',
+    downPage({ ...dead, unused: { status: 'available' }, countedCluster: { ...counted(home, 9), ...spare } }),
   ],
   [
     'ALARM||restore the cache in us-west-2. If your application cannot reach us-west-2, restore the cache in us-east-1|only if they have a network path to it.*in us-east-1 instead.*--region us-east-1 --dry-run',
-    buildCacheDownPage({ ...seen, localRegion: home, cache: unpeered }),
+    downPage({ ...seen, localRegion: home, cache: unpeered }),
     unpeered,
   ],
   [
     'ALARM|||To restore it in us-east-1 instead, add this',
-    buildCacheDownPage({ ...seen, localRegion: home, cache: { ...withSpare, restore: catalog.restore } }),
+    downPage({ ...seen, localRegion: home, cache: { ...withSpare, restore: catalog.restore } }),
   ],
   [
     'RESTORED||Check that your application|only if they have a network path to it',
@@ -152,11 +166,19 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['RESTORED||^Restart|import it.*If catalog-use1 still exists', ending(beside('dead'), published(), withSpare)],
   [
     'HELP|||--region us-west-2 --dry-run --backup b',
-    ending({ ...beside('dead'), backup: 'b' }, failing('ClusterRefused'), withSpare),
+    ending(
+      { ...beside('dead'), backup: 'b', alternatives: alternativesTo({ to: spare, backup: 'b' }) },
+      failing('ClusterRefused'),
+      withSpare,
+    ),
   ],
   [
     'DRY RUN||would not start|--region us-west-2 --dry-run',
-    ending({ ...beside('dead'), ...dryRun, obstacles: ['o'] }, {}, withSpare),
+    ending(
+      { ...beside('dead'), ...dryRun, obstacles: ['o'], alternatives: alternativesTo({ to: spare }) },
+      {},
+      withSpare,
+    ),
   ],
   [
     'DRY RUN|||^(?!.*us-west-2)',
@@ -303,30 +325,36 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['DRY RUN||^Do not delete|^(?!.*delete-rep)', ending({ ...rollback, obstacles: ['in use', 'o'], findings: [fault] })],
   ['DRY RUN||no action is needed|^(?!.*delete).*--dry-run --backup', ending({ ...rollback, backup: undefined })],
   ['RESTORE:||Repair|^(?!.*delete).*--dry-run --backup', ending({ ...rollback, dryRun: false, servedBy: undefined })],
-  ['ALARM||resume the restore|Someone stopped a restore.*--backup b', buildCacheDownPage({ ...seen, stopped: aRun })],
+  [
+    'ALARM||resume the restore|Someone stopped a restore.*--backup catalog-',
+    downPage({ ...seen, stopped: { ...aRun, asked: { backup: manifest.backup } } }),
+  ],
   [
     'ALARM||first check what|^(?!.*latest backup)',
-    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' } }),
+    downPage({ ...seen, inUse: abroad, unused: { status: 'available' } }),
   ],
-  ['OK||us-east-1 is not ready|', buildCacheRecoveredPage({ ...seen, inUse: abroad })],
-  ['OK||us-west-2 is not ready|', buildCacheRecoveredPage({ ...seen, unused: { status: 'available' } })],
+  ['OK||us-east-1 is not ready|', recoveredPage({ ...seen, inUse: abroad })],
+  ['OK||us-west-2 is not ready|', recoveredPage({ ...seen, unused: { status: 'available' } })],
   [
     'RESTORE:|||latest backup would require.*--accept',
-    ending({ existing: true, needsAccept: true, obstacles: ['o'], ...inUse('dead') }),
+    ending({
+      existing: true,
+      needsAccept: true,
+      obstacles: ['o'],
+      ...inUse('dead'),
+      alternatives: alternativesTo({ kind: 'cutOver', to: abroad }),
+    }),
   ],
-  [
-    'ALARM||^Wait: ElastiCache|^(?!.*gdf restore)',
-    buildCacheDownPage({ ...seen, used: answered({ status: 'creating' }) }),
-  ],
-  ['ALARM||^Wait for the restore|^(?!.*gdf restore).*running in us-west-2', buildCacheDownPage({ ...seen, run: aRun })],
-  ['ALARM||why the cache returns MISCONF|^(?!.*gdf restore)', buildCacheDownPage(answering({ refusal: 'MISCONF' }))],
+  ['ALARM||^Wait: ElastiCache|^(?!.*gdf restore)', downPage({ ...seen, used: answered({ status: 'creating' }) })],
+  ['ALARM||^Wait for the restore|^(?!.*gdf restore).*running in us-west-2', downPage({ ...seen, run: aRun })],
+  ['ALARM||why the cache returns MISCONF|^(?!.*gdf restore)', downPage(answering({ refusal: 'MISCONF' }))],
   [
     'ALARM||who deleted catalog-use1|^(?!.*--region us-east-1\\n).*for a rollback.*--region us-east-1 --dry-run',
-    buildCacheDownPage({ ...seen, used: answered(undefined), cache: both }),
+    downPage({ ...seen, used: answered(undefined), cache: both }),
   ],
   [
-    'ALARM||first check what|^(?!.*delete)',
-    buildCacheDownPage({
+    'ALARM||needs a deployment|^(?!.*delete).*member of the Global Datastore g.*different ID',
+    downPage({
       ...seen,
       unused: { status: 'available', globalReplicationGroupId: 'g' },
       countedCluster: counted(away, 9),
@@ -336,112 +364,110 @@ test.each<[string, Page, cache?: typeof catalog]>([
     'Unconfirmed|us-east-1 appears to have taken over|Keep writers away from catalog-usw2|',
     buildCacheReplacedPage({ ...seen, localCluster: abroad }, 'why'),
   ],
-  ['ALARM|probably cannot write|restore the cache in us-west-2|--dry-run', buildCacheDownPage(unseen)],
+  ['ALARM|probably cannot write|restore the cache in us-west-2|--dry-run', downPage(unseen)],
   [
     'ALARM.*still failing in us-east-1|Clients cannot write|the cluster does not recover|^(?!.*partition).*should already have paged',
-    buildCacheDownPage(seen),
+    downPage(seen),
   ],
   [
     'ALARM|may be unable to write|security groups|Clients may be unaffected',
-    buildCacheDownPage(answering({ timeout: 'connect' })),
+    downPage(answering({ timeout: 'connect' })),
   ],
   [
     'ALARM.*no shard accepts writes|||got worse: no shard',
-    buildCacheDownPage({ ...seen, localRegion: home, escalation: severities.allShardsDown }),
+    downPage({ ...seen, localRegion: home, escalation: severities.allShardsDown }),
   ],
-  [
-    'ALARM|probably cannot write||',
-    buildCacheDownPage({ ...seen, localRegion: home, used: answered({ status: 'deleting' }) }),
-  ],
-  ['ALARM||Free memory.*A restore will not help|', buildCacheDownPage(answering({ refusal: 'OOM' }))],
+  ['ALARM|probably cannot write||', downPage({ ...seen, localRegion: home, used: answered({ status: 'deleting' }) })],
+  ['ALARM||Free memory.*A restore will not help|', downPage(answering({ refusal: 'OOM' }))],
   [
     'DIFFERENCE||Delete it|',
     buildFindingsPage({ datastore: 'catalog', region: away }, { reason: 'TestClusterLeft', detail: 'd', findings: [] }),
   ],
   [
     'ALARM||fix the problems that block a restore|Make it.*once that is fixed',
-    buildCacheDownPage({ ...seen, blockers: [fault] }),
+    downPage({ ...seen, blockers: [fault] }),
   ],
   [
     'ALARM||resume the restore|appears to be no run.*To resume',
-    buildCacheDownPage({ ...seen, unused: { status: 'creating' } }),
+    downPage({ ...seen, unused: { status: 'creating', backup: manifest.backup } }),
   ],
   [
-    'ALARM||restore the cache|is deleting. A restore cannot start',
-    buildCacheDownPage({ ...seen, unused: { status: 'deleting' } }),
+    'ALARM||needs a deployment|In us-west-2: catalog-usw2 is being created',
+    downPage({ ...seen, unused: { status: 'creating' } }),
   ],
   [
-    'ALARM||move the clients to catalog-usw2, or delete|--existing.*once catalog-usw2 is deleted.*delete-replication.*--final-snapshot',
-    buildCacheDownPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 9) }),
+    'ALARM||restore the cache|is being deleted.*once catalog-usw2 is gone',
+    downPage({ ...seen, unused: { status: 'deleting' } }),
   ],
   [
-    'ALARM|^Clients cannot|move the clients to catalog-use1.$|add this to.*--region us-east-1 --existing',
-    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, countedCluster: counted(home, 9) }),
-  ],
-  ["ALARM||Repair|'us-east-1': . subnetGroup", buildCacheDownPage({ ...seen, inUse: abroad })],
-  [
-    'ALARM||restore the cache in us-east-1|--region us-east-1',
-    buildCacheDownPage({ ...seen, cache: both, inUse: abroad }),
+    'ALARM||move the clients to catalog-usw2|--existing.*once catalog-usw2 is deleted.*delete-replication.*--final-snapshot',
+    downPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 9) }),
   ],
   [
-    'ALARM||Repair.*us-west-2 could not be read|gdf status catalog',
-    buildCacheDownPage({ ...seen, isTargetUnreachable: true }),
+    'ALARM|^Clients cannot|move the clients to catalog-use1.$|Clients have left catalog-use1.*--region us-east-1 --existing',
+    downPage({ ...seen, inUse: abroad, unused: { status: 'available' }, countedCluster: counted(home, 9) }),
   ],
   [
-    'ALARM||first check what catalog-usw2 contains|^(?!.*delete).*To see how many keys',
-    buildCacheDownPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away) }),
+    'ALARM||in us-west-2, which requires deleting catalog-usw2|^(?!.*delete-).*--dry-run --backup catalog-',
+    downPage({ ...seen, inUse: abroad }),
+  ],
+  ['ALARM||restore the cache in us-east-1|--region us-east-1', downPage({ ...seen, cache: both, inUse: abroad })],
+  [
+    'ALARM||in us-east-1, which requires deleting catalog-use1|^(?!.*gdf status)',
+    downPage({ ...seen, localRegion: home, cache: both, isOtherRegionDown: true }),
+  ],
+  [
+    'ALARM||first check what catalog-usw2 contains|^(?!.*delete-).*To check:.*--dry-run --existing',
+    downPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away) }),
   ],
   [
     'OK||Still open: NoBackup|',
     buildFindingsResolvedPage({ datastore: 'catalog', region: away }, ['TestClusterLeft'], ['NoBackup']),
   ],
   [
-    'ALARM||Repair the cluster|if an empty cache is better than none',
-    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, countedCluster: counted(home, 0) }),
+    'ALARM||in us-west-2, which requires deleting catalog-usw2|^(?!.*--existing)',
+    downPage({ ...seen, inUse: abroad, unused: { status: 'available' }, countedCluster: counted(home, 0) }),
   ],
   [
     'OK||This page requires no action|',
     buildFindingsResolvedPage({ datastore: 'catalog', region: away }, ['NoBackup'], []),
   ],
-  [
-    'OK|Cannot confirm.*responding again|fix the credentials|',
-    buildCacheRecoveredPage(answering({ isAuthRejected: true })),
-  ],
-  ['OK|accepts writes|This page requires no action|points to us-east-1.*DATA LOST', buildCacheRecoveredPage(seen)],
-  ['OK|not confirmed|gdf status|', buildCacheRecoveredPage({ ...seen, hasUnconfirmed: true })],
-  ['OK|catalog.internal cannot reach|to new.host|', buildCacheRecoveredPage(answering({ dns }))],
+  ['OK|Cannot confirm.*responding again|fix the credentials|', recoveredPage(answering({ isAuthRejected: true }))],
+  ['OK|accepts writes|This page requires no action|points to us-east-1.*DATA LOST', recoveredPage(seen)],
+  ['OK|not confirmed|gdf status|', recoveredPage({ ...seen, hasUnconfirmed: true })],
+  ['OK|catalog.internal cannot reach|to new.host|', recoveredPage(answering({ dns }))],
   [
     'ALARM||soon, delete catalog-usw2|create-snapshot.*available && .*delete-replication',
-    buildCacheDownPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 0) }),
+    downPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 0) }),
   ],
-  ['OK|||^(?!.*will not move)', buildCacheRecoveredPage({ ...seen, run: { ...aRun, asked: { existing: true } } })],
+  ['OK|||^(?!.*will not move)', recoveredPage({ ...seen, run: { ...aRun, asked: { existing: true } } })],
   [
     'ALARM||to catalog-usw2 once it accepts writes|currently holds 9 keys, but returns OOM',
-    buildCacheDownPage({
+    downPage({
       ...seen,
       unused: { status: 'available' },
       countedCluster: { ...counted(away, 9), errorCode: 'OOM' },
     }),
   ],
   ['DRY RUN||^Wait for the running restore|^(?!.*gdf restore)', ending({ ...dryRun, isBesideRun: true })],
-  ['ALARM|||backup is 3 hours old. A restore would recover at most 10 keys\\.', buildCacheDownPage(backedUp({}))],
-  ['ALARM|||3 hours old.*at most 1 of 10 keys ', buildCacheDownPage(backedUp({ expiring: 10, averageTtlMs: 1000 }))],
-  ['ALARM|||backup is 3 hours old(?!.*at most)', buildCacheDownPage(backedUp({ expiring: 10, averageTtlMs: 0 }))],
-  ['ALARM||^Wait for the restore|^(?!.*hours old)', buildCacheDownPage({ ...backedUp({}), run: aRun })],
-  ['ALARM|||no good backup in us-west-2', buildCacheDownPage({ ...seen, backup: answered(undefined) })],
-  ['ALARM||restore the cache|how old the last backup is.*gdf backups', buildCacheDownPage({ ...seen, backup: denied })],
+  ['ALARM|||backup is 3 hours old. A restore would recover at most 10 keys\\.', downPage(backedUp({}))],
+  ['ALARM|||3 hours old.*at most 1 of 10 keys ', downPage(backedUp({ expiring: 10, averageTtlMs: 1000 }))],
+  ['ALARM|||backup is 3 hours old(?!.*at most)', downPage(backedUp({ expiring: 10, averageTtlMs: 0 }))],
+  ['ALARM||^Wait for the restore|^(?!.*hours old)', downPage({ ...backedUp({}), run: aRun })],
+  ['ALARM|||no good backup in us-west-2', downPage({ ...seen, backup: answered(undefined) })],
+  ['ALARM||restore the cache|how old the last backup is.*gdf backups', downPage({ ...seen, backup: denied })],
   [
     'ALARM|||replaced catalog-use1 .*backups.catalog.replicationGroups.us-east-1 to the new ID',
-    buildCacheDownPage({ ...seen, used: answered(undefined) }),
+    downPage({ ...seen, used: answered(undefined) }),
   ],
   [
     'ALARM|||replaced catalog-use1-b .*backups.catalog.restore.us-east-1.spare to the new ID',
-    buildCacheDownPage({ ...dead, inUse: spare, restoreTarget: atHome, used: answered({ status: 'deleting' }) }),
+    downPage({ ...dead, inUse: spare, target: atHome, used: answered({ status: 'deleting' }) }),
   ],
-  ['ALARM|||^(?!.*new ID)', buildCacheDownPage({ ...seen, used: answered({ status: 'available' }) })],
-  ['ALARM|||Other shards are still responding', buildCacheDownPage(answering({ hasWritableShard: true }))],
-  ['ALARM||Free memory|^(?!.*Other shards)', buildCacheDownPage(answering({ hasWritableShard: true, refusal: 'OOM' }))],
-  ['OK|||will not move clients', buildCacheRecoveredPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
+  ['ALARM|||^(?!.*new ID)', downPage({ ...seen, used: answered({ status: 'available' }) })],
+  ['ALARM|||Other shards are still responding', downPage(answering({ hasWritableShard: true }))],
+  ['ALARM||Free memory|^(?!.*Other shards)', downPage(answering({ hasWritableShard: true, refusal: 'OOM' }))],
+  ['OK|||will not move clients', recoveredPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
   [
     'OK|Existing connections|Decide|use1 in us-east-1 currently holds 90 keys.*holds 100 keys.*no Region can restore.*add this to.*--existing',
     buildCacheMovedPage(left(90, 100)),
@@ -562,7 +588,7 @@ test('the outage page and the dry run both warn if a restore may not help any li
     }) as typeof catalog;
   const warned = (cache: typeof catalog, isRegionUnresponsive: boolean) =>
     [
-      buildCacheDownPage({ ...answering({ isRegionUnresponsive }), cache }),
+      downPage({ ...answering({ isRegionUnresponsive }), cache }),
       ending({ ...dryRun, ...inUse(isRegionUnresponsive ? 'unseen' : 'dead') }, {}, cache),
     ].map((page) =>
       messageOf(page, configOf(cache)).body.includes('Moving to us-west-2 may not help the configured ECS services'),

@@ -6,74 +6,59 @@ import { getConfiguredClusterId, getRunClusterId } from '../../../functions/back
 import { buildCreateRequest, listMissingSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { formatNote, withNotes } from '../../../functions/backups/restore/notes.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
-import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
 import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
-import { buildRollbackAdvice } from '../../../functions/backups/restore/rollback-advice.ts';
+import { buildRollbackAdvice } from '../../../functions/backups/situation/rollback-advice.ts';
 import { toRestoredRecord } from '../../../functions/backups/watch/cluster-record.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
-import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
-import { aDoubt, ago, aRestoration, aRun, away, catalog, counted, denied, home, manifest, now } from './a-backup.ts';
+import { aDoubt, ago, aRestoration, aRun, atHome, away, catalog, counted, denied, home, manifest } from './a-backup.ts';
+import { aRestoreContext, type RunFacts } from './a-situation.ts';
 
 const backupOf = (more: Partial<Manifest> = {}, at = 1) => {
   const own = { ...manifest, ...more };
   return { name: own.backup, bucket: 'b', keys: [], at, manifest: own, missing: [] };
 };
-const usual: RestoreContext = {
-  deployment: unnamedDeployment,
-  request: { cache: 'catalog' },
-  region: away,
-  replicationGroupId: 'catalog-usw2',
-  backups: [backupOf()],
-  cluster: undefined,
-  servingRegion: undefined,
-  now,
-};
 const asking = (request: object) => ({ request: { cache: 'catalog', ...request } });
-const testing = (more: object = {}) => ({ test: { id: 'test', cluster: undefined, isOutage: false, ...more } });
+const testing = (more: object = {}) => ({ test: { id: 'test', cluster: undefined, ...more }, isServed: true });
 const cluster = (status: string, backup?: string) => ({ cluster: { status, ...(backup && { backup }) } });
 const dead = { ...counted(away), isUnresponsive: true } as const;
 
-const candidate = { cluster: { status: 'available' }, isUsed: true, isPublishedCluster: false, isUnknown: false };
-/** The run works on `catalog-usw2`, and its Region has a second id. */
-const twoIds = (own: object, other: object = {}) => ({
-  candidates: [
-    { ...candidate, id: 'catalog-usw2', ...own },
-    { ...candidate, id: 'other', isPublishedCluster: true, ...other },
-  ],
-  isSiblingActive: true,
-  servingRegion: away,
-});
-
-const planned = (more: Partial<RestoreContext>) => {
-  const facts = { ...usual, ...more };
-  const plan = planRestore(facts, (backup) => buildCreateRequest(backup, { cache: catalog, region: facts.region }));
+/** The run works on `catalog-usw2`, and clients use the second ID in its Region. */
+const twoIds = { sibling: { isActive: true }, isServed: true };
+const planned = (more: RunFacts) => {
+  const facts = aRestoreContext({ backups: [backupOf()], ...more });
+  const plan = planRestore(facts, (backup) =>
+    buildCreateRequest(backup, { cache: catalog, region: facts.slot.region }),
+  );
   return { ...plan, notes: plan.notes.map(formatNote) };
 };
 
-test.each<[string, Partial<RestoreContext>]>([
-  ['already use catalog-usw2 in us-west-2$', { ...asking({ existing: true }), servingRegion: away }],
+test.each<[string, RunFacts]>([
+  [
+    'already use catalog-usw2 in us-west-2$',
+    { ...asking({ existing: true }), ...cluster('available'), isPublished: true, isServed: true },
+  ],
   [
     'cannot serve clients',
     { ...asking({ existing: true, accept: true }), ...cluster('available'), sourceDatastore: 'sessions' },
   ],
-  ['is create-failed$', { ...asking({ existing: true }), ...cluster('create-failed') }],
+  ['is create-failed$', { ...asking({ existing: true }), ...cluster('create-failed', 'b') }],
   [
     '^(?!.*delete).*member of the Global Datastore',
-    { ...cluster('available'), globalDatastore: 'sessions', isPublished: true },
+    { cluster: { status: 'available', globalReplicationGroupId: 'sessions' }, isPublished: true },
   ],
-  ['^(?!.*existing).*delete it first', { ...cluster('available', 'another'), sourceDatastore: 'sessions' }],
-  ['^(?!.*delete).*Some clients may be using it', { ...cluster('available'), mayHaveClients: true }],
+  ['^(?!.*existing).*delete it, and repeat', { ...cluster('available', 'another'), sourceDatastore: 'sessions' }],
+  ['^(?!.*delete).*Some clients may be using it', { ...cluster('available', 'another'), hasStaleClients: true }],
   ['in progress in us-east-1', { run: { ...aRun, region: home } }],
-  ['another restore of \\S+ is in progress', { ...cluster('available', 'another'), run: aRun }],
+  ['a restore is in progress in us-west-2. Wait', { ...cluster('available', 'another'), run: aRun }],
   ['there is no cluster', asking({ existing: true })],
   ['Wait until it is available', { ...asking({ existing: true }), ...cluster('creating') }],
   ['no complete backup', { backups: [] }],
   ['manifest that cannot be read', { backups: [{ ...backupOf(), manifest: undefined, missing: ['json'] }] }],
   ['available backups: none', { ...asking({ backup: 'other' }), backups: [] }],
   ['no manifest yet', { backups: [{ ...backupOf(), manifest: undefined }] }],
-  ['no restore is configured', { region: home }],
-  ['create-failed.*describe-events.*Delete it', cluster('create-failed')],
+  ['no restore is configured', { target: atHome }],
+  ['create-failed.*describe-events.*Delete it', cluster('create-failed', 'b')],
   ['clients have changed its data.*--final-snapshot', { ...cluster('available', manifest.backup), isUsed: true }],
   [
     '^(?!.*delete)clients already use catalog-usw2',
@@ -81,23 +66,25 @@ test.each<[string, Partial<RestoreContext>]>([
   ],
   ['^(?!.*delete)clients already use catalog-usw2', { ...cluster('available'), isPublished: true }],
   ['Wait for it', { ...cluster('creating', 'another'), isPublished: true }],
-  ['delete it first: aws elasticache delete-', { ...cluster('available', 'another'), isUsed: false }],
+  ['once it is gone: aws elasticache delete-', { ...cluster('available', 'another'), isUsed: false }],
   ['create-snapshot', { ...cluster('available', 'another'), isUsed: undefined }],
   ['being deleted', cluster('deleting')],
-  ['by a colleague', cluster('creating')],
-  ['and was not created by a restore', cluster('available')],
-  ['--cluster-id catalog-usw2 .*Otherwise, delete it', { ...twoIds({}), ...cluster('available') }],
-  ['^(?!.*--existing).*not responding.*--final-snapshot', { ...cluster('available'), oldCluster: dead }],
-  ['^(?!.*delete-).*not responding.*keep it', { ...cluster('available'), oldCluster: dead, isUnproven: true }],
-  ['^(?!.*held).*currently holds 0 keys', { ...cluster('available'), lastKeyCount: 9, oldCluster: counted(away, 0) }],
-  ['the other Region has not reported it', twoIds({ isUnknown: true })],
-  ['has not reported it', { ...asking({ existing: true }), ...twoIds({ isUnknown: true }), ...cluster('available') }],
+  ['by a colleague', cluster('creating', 'another')],
+  ['^(?!.*delete).*not created by a restore.*different ID in replicationGroups.us-west-2', cluster('available')],
+  ['not responding. To restore under its ID, delete', { ...cluster('available', manifest.backup), contents: dead }],
+  ['lost most of its keys.*holds 4 keys', { ...cluster('available', manifest.backup), contents: counted(away, 4) }],
+  ['--cluster-id catalog-usw2 .*Otherwise, delete it', { ...twoIds, ...cluster('available'), isUsed: true }],
+  ['^(?!.*--existing).*not responding.*--final-snapshot', { ...cluster('available'), isUsed: true, contents: dead }],
   [
-    'catalog-usw2 and other \\(in use\\). Specify one',
-    { ...asking({ existing: true }), ...twoIds({}), isAmbiguous: true },
+    '^(?!.*delete-).*not responding.*keep it',
+    { ...cluster('available'), cache: { ...catalog, home: away }, isUsed: true, contents: dead, isUnproven: true },
   ],
+  ['^(?!.*held).*currently holds 0 keys', { ...cluster('available'), lastKeyCount: 9, contents: counted(away, 0) }],
+  ['the other Region has not reported it', { ...twoIds, isUnreported: true }],
+  ['has not reported it', { ...asking({ existing: true }), ...twoIds, isUnreported: true, ...cluster('available') }],
+  ['catalog-usw2 and other \\(in use\\). Specify one', { ...asking({ existing: true }), ...twoIds, isAmbiguous: true }],
   ['A test cannot run while an unused cluster exists', { ...testing(), ...cluster('available') }],
-  ['real restore may be needed', testing({ isOutage: true })],
+  ['real restore may be needed', { ...testing(), isServed: false }],
   ['was not created by a restore test', testing(cluster('available'))],
   ['belongs to another test', testing({ cluster: { status: 'creating', testedBy: 'two' } })],
 ])('a run is held: %s', (words, facts) => {
@@ -112,7 +99,7 @@ test.each([
   [{}, /^(?!.*cluster mode).*create-snapshot [^\n]* --replication-group-id catalog-usw2 /s],
 ])('a rollback takes its snapshot from the source that the dry run found: %j', (view, words) => {
   const request = { cache: 'catalog', backup: manifest.backup, dryRun: true };
-  const facts = { ...usual, request, cluster: { status: 'available', ...view }, isPublished: true };
+  const facts = aRestoreContext({ request, cluster: { status: 'available', ...view }, isPublished: true });
   const { notes } = planRestore(facts, (backup) => buildCreateRequest(backup, { cache: catalog, region: away }));
   const report = buildRestoreReport({ restore: withNotes(aRestoration(request), notes) }, ago(0));
   expect(JSON.stringify(buildRollbackAdvice(report, catalog).commands?.[0])).toMatch(words);
@@ -122,17 +109,23 @@ const later = { backup: 'later', doubt: 'it is small' };
 const shrunk = { ...later, dataFrom: ago(0), keys: 1 };
 const { keys: _, ...uncounted } = manifest;
 
-test.each<[string, Partial<RestoreContext>]>([
+test.each<[string, RunFacts]>([
   [
     '2026-12-22 00:00:00 UTC \\(3 hours old when the run began\\).* All later writes are missing.* none of which have a TTL',
     {},
   ],
   [
     'was not confirmed',
-    { ...asking({ existing: true }), ...cluster('available'), servingRegion: away, staleParameter: aDoubt },
+    {
+      ...asking({ existing: true }),
+      ...cluster('available'),
+      isPublished: true,
+      isServed: true,
+      staleParameter: aDoubt,
+    },
   ],
-  ['Any data that exists only in that cluster is also missing', { promotedAt: ago(0) }],
-  ['^(?!.*only in that cluster)', { promotedAt: '2026-12-21T00:00:00.000Z' }],
+  ['Any data that exists only in that cluster is also missing', { leftAt: ago(0) }],
+  ['^(?!.*only in that cluster)', { leftAt: '2026-12-21T00:00:00.000Z' }],
   ['The run will use it', cluster('creating', manifest.backup)],
   ['The run will use it', { ...cluster('available', manifest.backup), isPublished: true }],
   [
@@ -144,8 +137,8 @@ test.each<[string, Partial<RestoreContext>]>([
     { ...asking({ test: true, backup: 'later' }), ...testing(), backups: [backupOf(later)] },
   ],
   ['does not count', { ...asking({ test: true, nodeType: 'cache.r7g.xlarge' }), ...testing() }],
-  ['The run will use it', { ...twoIds({}), ...cluster('available', manifest.backup) }],
-  ['The spare other cannot be used yet', twoIds({}, { isUnknown: true })],
+  ['The run will use it', { ...twoIds, ...cluster('available', manifest.backup) }],
+  ['The spare other cannot be used yet', { sibling: { isUnreported: true } }],
   [
     '^(?!.*already requested).*node type of the restored cluster is cache.r7g.large',
     { ...testing(), ...cluster('available'), isPublished: true },
@@ -238,7 +231,7 @@ test('the error for an unconfigured cache or Region lists the configured ones', 
   expect(listRegionCaches({ ...config, backups: undefined }, away)).toEqual([]);
 });
 
-const moving = (from: number | undefined, to: number | undefined, more: Partial<RestoreContext> = {}) =>
+const moving = (from: number | undefined, to: number | undefined, more: RunFacts = {}) =>
   planned({
     ...asking({ existing: true }),
     ...cluster('available'),
@@ -248,7 +241,7 @@ const moving = (from: number | undefined, to: number | undefined, more: Partial<
   });
 
 test('a cutover mentions a backup that is newer than the cluster, even by a minute', () => {
-  const notesIfLeft = (promotedAt: string) => moving(undefined, 100, { promotedAt }).notes.join(' ');
+  const notesIfLeft = (leftAt: string) => moving(undefined, 100, { leftAt }).notes.join(' ');
   expect(notesIfLeft(ago(181 * 60_000))).toContain(`The backup ${manifest.backup} is newer`);
   expect(notesIfLeft(ago(179 * 60_000))).not.toContain('is newer');
 });
@@ -283,7 +276,7 @@ test.each<[string, RegExp | undefined, ReturnType<typeof planned>]>([
   [
     'data that is a day older than the backup',
     /is missing the writes to other clusters since 2026-12-21/,
-    moving(undefined, 100, { promotedAt: '2026-12-21T00:00:00.000Z' }),
+    moving(undefined, 100, { leftAt: '2026-12-21T00:00:00.000Z' }),
   ],
   ['any keys, if nothing else is left', undefined, moving(undefined, 0, { backups: [] })],
 ])('a cutover to a cluster with %s requires accepting: %s', (_, risk, { blockers, needsAccept }) => {
@@ -298,12 +291,12 @@ test('an operator can accept a cutover to far fewer keys, and the run records th
 const named = { backup: manifest.backup, servedBy: away };
 const dated = (dataFrom: string) => backupOf({ dataFrom, region: away }, Date.parse(dataFrom));
 
-test.each<[string, boolean, object, string[], Partial<RestoreContext>]>([
+test.each<[string, boolean, object, string[], RunFacts]>([
   ['a rollback', true, named, [], {}],
   ['a restore that skipped a backup', true, {}, [ago(3_600_000)], {}],
   ['a planned migration', false, { ...named, keepClients: true }, [], {}],
   ['a restore in an outage', false, { ...named, servedBy: undefined }, [], {}],
-  ['another move, an hour before a rollback', false, named, [], { promotedAt: ago(3_600_000) }],
+  ['another move, an hour before a rollback', false, named, [], { leftAt: ago(3_600_000) }],
   [
     'a rollback, and which was restored since',
     false,
@@ -316,7 +309,7 @@ test.each<[string, boolean, object, string[], Partial<RestoreContext>]>([
   (_, isHeld, run, newer, more) => {
     const restore = { ...toRestoredRecord(aRestoration({ region: home, ...run })), usedAt: ago(0) };
     const backups = markSkippedBackups([manifest.dataFrom, ...newer].map(dated), [restore as never]);
-    const { blockers } = moving(100, 100, { backups, promotedAt: ago(1000), ...more });
+    const { blockers } = moving(100, 100, { backups, leftAt: ago(1000), ...more });
     expect(blockers).toEqual(isHeld ? [expect.stringContaining('may contain corrupted data')] : []);
   },
 );

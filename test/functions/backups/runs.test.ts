@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { discardIfSuperseded } from '../../../functions/backups/advice/next-step.ts';
 import { readRunningOrStoppedRestore } from '../../../functions/backups/io/runs.ts';
+import { discardIfSuperseded } from '../../../functions/backups/situation/situation.ts';
 import { ago, answered, aRun, away, denied, home } from './a-backup.ts';
 
 test.each([

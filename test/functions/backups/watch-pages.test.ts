@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { adviseRollback } from '../../../functions/backups/advice/rollback.ts';
 import { formatLastKeyCount } from '../../../functions/backups/restore/compare-clusters.ts';
+import { adviseRollback } from '../../../functions/backups/situation/key-loss.ts';
 import {
   buildCacheMovedPage,
   buildClusterReturnedPage,
@@ -9,30 +9,23 @@ import {
 import { getLastKeyCount, withPendingCount } from '../../../functions/backups/watch/cluster-record.ts';
 import { buildDataLossPage } from '../../../functions/paging/pages/outage.ts';
 import { messageOf } from '../../support/printed.ts';
-import {
-  aRun,
-  atHome,
-  away,
-  catalog,
-  counted,
-  home,
-  manifest,
-  now,
-  ofServerless,
-  spare,
-  withSpare,
-} from './a-backup.ts';
+import { aRun, atHome, away, catalog, counted, home, manifest, ofServerless, spare, withSpare } from './a-backup.ts';
+import { aCluster, aSituation, stored } from './a-situation.ts';
 
 const entry = { name: 'catalog', cache: withSpare, localRegion: home };
 const onlyAway = { ...catalog, restore: { [away]: { subnetGroup: 'caches', securityGroups: [] } } };
 
-test.each<[string, Partial<Parameters<typeof adviseRollback>[0]>, RegExp]>([
+test.each<[string, Parameters<typeof aSituation>[0] & { backup?: typeof manifest }, RegExp]>([
   [
     'the spare is free',
     {},
     /is 3 hours old.\n.*gdf restore catalog --region us-east-1 --backup catalog-202612220000\n/s,
   ],
-  ['the spare is taken', { freeIds: [] }, /--region us-east-1 --dry-run --backup catalog-202612220000/],
+  [
+    'the spare is taken',
+    { clusters: [aCluster(spare, { backup: 'older' })] },
+    /--region us-east-1 --dry-run --backup catalog-202612220000/,
+  ],
   ['only the other Region can restore', { cache: onlyAway }, /--region us-west-2 --dry-run --backup/],
   ['a later backup may be accepted', {}, /gdf load catalog --backup catalog-202612220000\n/],
   [
@@ -45,15 +38,9 @@ test.each<[string, Partial<Parameters<typeof adviseRollback>[0]>, RegExp]>([
   ['a restore is running', { run: aRun }, /^(?!.*gdf (load|restore)).*Wait for its result/s],
   ['there is no backup', { backup: undefined }, /^(?!.*(gdf load|gdf restore|retained)).*Repopulate.*no good backup/s],
 ])('the DATA LOST page offers what can recover the keys if %s', (_, more, expected) => {
-  const rollback = adviseRollback({
-    ...entry,
-    inUse: atHome,
-    freeIds: [spare],
-    backup: manifest,
-    run: undefined,
-    now,
-    ...more,
-  });
+  const { backup } = { backup: manifest, ...more };
+  const regions = [home, away].map((region) => ({ region, backups: { value: backup ? [stored(backup)] : [] } }));
+  const rollback = adviseRollback(aSituation({ active: { ...atHome, condition: 'served' }, regions, ...more }));
   const availability = { state: 'served', detail: 'a test write succeeded' } as const;
   const loss = { datastore: 'catalog', region: home, availability, at: 0, shards: ['0'], shardCount: 1 };
   const page = buildDataLossPage({ ...loss, backups: { ...entry, backupRegion: home, rollback } });

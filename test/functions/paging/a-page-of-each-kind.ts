@@ -36,6 +36,7 @@ import { aRun, arnOf } from '../../support/run.ts';
 import { ago, east, endpointOf, instant, now, config as ofSessions, sessions, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
 import { answered, manifest } from '../backups/a-backup.ts';
+import { anOutage } from '../backups/a-situation.ts';
 
 const datastore = 'sessions';
 const at = { datastore, region: west };
@@ -146,7 +147,7 @@ export const buildResolvedDifferencesPage = buildProblemsResolvedPage({
 });
 
 /** Pages of every kind, as the functions send them. */
-const recoverySettings = { config: { backups: { catalog: cache } }, region: west };
+const recoverySettings = { config: { ...config, backups: { catalog: cache } }, region: west };
 const tasks = [
   { kind: 'failback', name: 'sessions', to: east },
   { kind: 'backup', name: 'catalog' },
@@ -162,27 +163,29 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
     'a cache that is down': withIncidentKeys(
       'began',
-      buildCacheDownPage({
-        name: 'catalog',
-        cache,
-        localRegion: west,
-        inUse: { region: east, id: 'catalog-use1' },
-        backup: answered({
-          ...manifest,
-          dataFrom: instant(Date.parse(inOutage.outage) - 10_800_000),
-          keys: 2000,
-          expiring: 1900,
-          averageTtlMs: 900_000,
+      buildCacheDownPage(
+        anOutage({
+          name: 'catalog',
+          cache,
+          localRegion: west,
+          inUse: { region: east, id: 'catalog-use1' },
+          backup: answered({
+            ...manifest,
+            dataFrom: instant(Date.parse(inOutage.outage) - 10_800_000),
+            keys: 2000,
+            expiring: 1900,
+            averageTtlMs: 900_000,
+          }),
+          now: new Date(inOutage.outage),
+          outage: inOutage.outage,
+          availability: {
+            state: 'unknown',
+            detail: 'us-east-1 is not responding',
+            isRegionUnresponsive: true,
+            isAuthRejected: false,
+          },
         }),
-        now: new Date(inOutage.outage),
-        outage: inOutage.outage,
-        availability: {
-          state: 'unknown',
-          detail: 'us-east-1 is not responding',
-          isRegionUnresponsive: true,
-          isAuthRejected: false,
-        },
-      }),
+      ),
     ),
   },
   question: {

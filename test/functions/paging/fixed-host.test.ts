@@ -1,9 +1,10 @@
 import { expect, test } from '@jest/globals';
-import { buildRollbackRequest } from '../../../functions/backups/advice/rollback.ts';
 import { buildRegionRecoveredPage } from '../../../functions/backups/grouping/pages.ts';
+import { findRollbackRequest } from '../../../functions/backups/situation/key-loss.ts';
 import { joinAdvice, print } from '../../../functions/contract/advice.ts';
 import { buildHeadline } from '../../../functions/paging/lead/headline.ts';
-import { atHome, away, counted, home, manifest, spare, withSpare } from '../backups/a-backup.ts';
+import { away, counted, home, withSpare } from '../backups/a-backup.ts';
+import { aSituation } from '../backups/a-situation.ts';
 
 const fixed = { ...withSpare, dns: 'none', ecsServices: undefined, network: {} };
 const withRecord = { ...fixed, dns: { zone: 'Z0', record: 'catalog.internal' } };
@@ -42,6 +43,5 @@ test.each([
   [fixed, true],
   [withRecord, false],
 ])('the offer of a rollback mentions the host only if it may be fixed', (cache, expected) => {
-  const { label } = buildRollbackRequest(manifest, { name: 'c', cache, inUse: atHome, freeIds: [spare] } as never);
-  expect(label.includes('new host')).toBe(expected);
+  expect(findRollbackRequest(aSituation({ cache: cache as never }))?.label.includes('new host')).toBe(expected);
 });

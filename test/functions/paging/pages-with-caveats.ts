@@ -12,7 +12,8 @@ import * as restarts from '../../../functions/restart/pages.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import { aRun } from '../../support/run.ts';
 import { ago, east, endpointOf, instant, now, sessions, west } from '../../support/sessions.ts';
-import { answered, counted, denied, withSpare } from '../backups/a-backup.ts';
+import { manifest as aManifest, aRun as aRunningRestore, counted, withSpare } from '../backups/a-backup.ts';
+import { aSituation, stored } from '../backups/a-situation.ts';
 import { aNote, aRestart, web } from '../restart/fixtures.ts';
 import {
   buildOutcomePage,
@@ -86,16 +87,23 @@ const several: Config = { ...unpeered, backups: { ...unpeered.backups, jobs: { .
 const pair = { localRegion: west, remoteRegion: east, deployment: undefined };
 const since = instant(ago(200));
 const incident = { since, outages: { catalog: since, jobs: since } };
-const backup = answered({ dataFrom: instant(ago(13 * 3600)) });
+const backups = { value: [stored({ ...aManifest, dataFrom: instant(ago(13 * 3600)) })] };
+const lostCache = (name: string, inWest: object = {}, more: object = {}) =>
+  aSituation({
+    name,
+    active: { region: east, id: 'catalog-use1', condition: 'unseen' },
+    regions: [{ region: west, backups, ...inWest }],
+    ...more,
+  });
 const regionDown = buildRegionDownPage(pair, {
   incident,
   now: new Date(now),
   caches: [
-    { name: 'catalog', step: 'Restore', backup },
-    { name: 'jobs', step: 'Restore', backup: denied },
-    { name: 'carts', step: 'CorrectFindings', backup },
-    { name: 'legacy', step: 'Restore', backup: answered(undefined) },
-    { name: 'search', step: 'AwaitRun', backup },
+    lostCache('catalog'),
+    lostCache('jobs', { backups: 'failed' }),
+    lostCache('carts', { findings: { value: [{ reason: 'RestoreWouldFail', subject: 's', detail: 'd', todo: 't' }] } }),
+    lostCache('legacy', { backups: { value: [] } }),
+    lostCache('search', {}, { run: aRunningRestore }),
   ],
 });
 const moved = (name: string, keys: number) => ({

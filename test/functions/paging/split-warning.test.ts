@@ -10,7 +10,7 @@ import {
   type ProposedCutover,
   withMoveBackWarnings,
 } from '../../../functions/paging/lead/split-warning.ts';
-import { gdfMoveCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { gdfMoveCommand } from '../../../functions/paging/pages/cluster-commands.ts';
 import { printed } from '../../support/printed.ts';
 import { east, west } from '../../support/sessions.ts';
 import { aNote } from '../restart/fixtures.ts';

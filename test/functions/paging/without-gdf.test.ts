@@ -3,6 +3,7 @@ import { type Advice, advice, gdf } from '../../../functions/contract/advice.ts'
 import { Config } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { throwIfMisdirected } from '../../../functions/contract/workflow-inputs.ts';
+import { gdfMoveCommand, gdfRestoreCommand } from '../../../functions/paging/pages/cluster-commands.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
 import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
@@ -30,12 +31,12 @@ test.each<[Advice, string, string[]]>([
   ],
   [gdfCommand('backups', 'a'), '"staging-restore" in us-west-2', ['{"cache":"a","dryRun":true}']],
   [
-    gdfCommand('restore', 'a', { region: east, empty: true }),
+    gdfRestoreCommand('a', { region: east, empty: true }),
     'To restore, start "staging-restore" in us-east-1',
     ['{"cache":"a","empty":true}'],
   ],
   [
-    gdfCommand('restore', 'a', { existing: true, dryRun: true }),
+    gdfRestoreCommand('a', { existing: true, dryRun: true }),
     'For the dry run',
     ['{"cache":"a","existing":true,"dryRun":true}'],
   ],
@@ -45,11 +46,11 @@ test.each<[Advice, string, string[]]>([
     ['{"cache":"a","test":true}'],
   ],
   [
-    gdfCommand('move', 'sessions', { region: east, dryRun: true }),
+    gdfMoveCommand(['sessions'], { region: east, dryRun: true }),
     '"staging-failover" in us-east-1',
     ['{"datastore":"sessions","mode":"switchover","dryRun":true}'],
   ],
-  [gdfCommand('restore', 'a', { fresh: true }), 'runbook.md#without-gdf', []],
+  [gdfRestoreCommand('a', { fresh: true }), 'runbook.md#without-gdf', []],
   [gdfCommand('pause', 'sessions'), 'set the parameter /staging-failover/sessions/switch to off', []],
   [gdfCommand('resume', []), 'delete the parameter /staging-failover/catalog/switch', []],
   [gdfCommand('load', 'a'), 'Only gdf can load', []],
@@ -59,7 +60,7 @@ test.each<[Advice, string, string[]]>([
 });
 
 test('a move of all caches backs up, restores and switches over, in that order', () => {
-  const inputs = stepsFor(gdfCommand('move', [], { region: east })).filter((line) => line.startsWith('{'));
+  const inputs = stepsFor(gdfMoveCommand([], { region: east })).filter((line) => line.startsWith('{'));
   expect(inputs.map((line) => JSON.parse(line))).toEqual([
     { cache: 'catalog', fromPrimary: true },
     { cache: 'catalog', backup: 'BACKUP NAME', keepClients: true },
@@ -72,7 +73,7 @@ test.each<[string, Parameters<typeof sharingConfig>[0], boolean]>([
   ['is peered', { isPeered: true }, false],
   ['has another service', { backups: { catalog: listing('worker') } }, false],
 ])('a move of a cache offers the switchover of a datastore only if gdf would move it: it %s', (_, changes, isMoved) => {
-  const steps = stepsFor(gdfCommand('move', 'catalog', { region: east }), {}, sharingConfig(changes));
+  const steps = stepsFor(gdfMoveCommand(['catalog'], { region: east }), {}, sharingConfig(changes));
   expect(steps.includes('{"datastore":"sessions","mode":"switchover","dryRun":true}')).toBe(isMoved);
 });
 

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
 import type { TrackedRecovery } from '../../../functions/contract/recovery.ts';
 import { describeRemainingTasks } from '../../../functions/paging/lead/remaining-tasks.ts';
-import { buildCleanupCommand } from '../../../functions/paging/pages/cleanup-command.ts';
+import { buildCleanupCommand } from '../../../functions/paging/pages/cluster-commands.ts';
 import { buildRecoveryPage } from '../../../functions/recovery/pages.ts';
 import { planRecoveryPages, type RecoveryCheck } from '../../../functions/recovery/plan-pages.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { messageOf, printed } from '../../support/printed.ts';
-import { east, now, west } from '../../support/sessions.ts';
+import { config, east, now, west } from '../../support/sessions.ts';
 import { abroad, atHome, catalog } from '../backups/a-backup.ts';
 
 const failback = { kind: 'failback', name: 'a', to: east };
@@ -37,6 +37,11 @@ test.each([
     ['0 list a', '5 complete a'],
   ],
   ['a page that had the list replaces it', { 0: { a: paged }, 20: { a: done } }, ['20 complete a']],
+  [
+    'the list waits for a failback that other caches are holding up',
+    { 0: { a: { tasks: [{ kind: 'wait', name: 'a', caches: ['b'] }] } }, 30: { a: away }, 40: { a: done } },
+    ['30 list a', '40 complete a'],
+  ],
   ['a list that was never paged ends in silence', { 0: { a: away }, 5: { a: done } }, []],
   [
     'caches share their pages, and the last one waits for all of them',
@@ -84,6 +89,7 @@ test('caches share one line for each kind of task and Region, and the backups co
     { kind: 'cleanup', name: 'a', clusters: [atHome] },
     { kind: 'freeId', name: 'e', clusters: [{ region: east, id: 'e-1' }] },
     { kind: 'configure', name: 'f' },
+    { kind: 'test', name: 'h' },
     { kind: 'configure', name: 'g' },
     { kind: 'backup', name: 'a' },
     { kind: 'backup', name: 'b' },
@@ -91,6 +97,7 @@ test('caches share one line for each kind of task and Region, and the backups co
   expect(describeRemainingTasks({}, tasks).map((line) => printed(line).split(': gdf ')[1])).toEqual([
     'backup a b',
     'ready',
+    'restore h --test',
     'cleanup e-1 --dry-run',
     'move a b --region us-east-1 --dry-run',
     'move c --region us-west-2 --dry-run',
@@ -103,7 +110,7 @@ test.each([
   [['sessions'], /sessions is in its home Region\.\n(?!.*backup).*still be restarting/s],
   [['a', 'b', 'sessions'], /a, b, sessions are in their home Region.*\na, b each have a current backup/s],
 ])('the last page for %j mentions backups only of backed-up caches, and opens no incident', (names, words) => {
-  const sender = { config: { backups: { a: catalog, b: catalog } }, region: west };
+  const sender = { config: { ...config, backups: { a: catalog, b: catalog } }, region: west };
   expect(messageOf(buildRecoveryPage(sender, { kind: 'complete', names, tasks: [] }))).toMatchObject({
     body: expect.stringMatching(words),
     pager: { toResolve: [] },
@@ -117,7 +124,7 @@ test.each([
   [{ kind: 'configure', name: 'a' }, true],
   [{ kind: 'failback', name: 'a', to: east }, false],
 ] as const)('the reminder of %j announces an incident: %s', (task, announces) => {
-  const page = buildRecoveryPage({ config: {}, region: west }, { kind: 'reminder', names: ['a'], tasks: [task] });
+  const page = buildRecoveryPage({ config, region: west }, { kind: 'reminder', names: ['a'], tasks: [task] });
   expect(messageOf(page).body.includes('RestoreWouldFail incident')).toBe(announces);
 });
 
@@ -125,4 +132,16 @@ test("a cluster whose ID is also a cache's name is given with its Region", () =>
   const config = { backups: { catalog } };
   const clusters = [{ region: east, id: 'catalog' }, abroad];
   expect(printed(buildCleanupCommand(config, clusters))).toBe('gdf cleanup catalog@us-east-1 catalog-usw2');
+});
+
+test('a task without a command names its settings, or the caches that it waits for', () => {
+  const tasks = [
+    { kind: 'wait', name: 'a', caches: ['c'] },
+    { kind: 'wait', name: 'b', caches: ['c'] },
+    { kind: 'changeId', name: 'c', setting: 'replicationGroups.us-east-1' },
+  ] as const;
+  expect(describeRemainingTasks({}, tasks).map(printed)).toEqual([
+    expect.stringContaining('in backups.c.replicationGroups.us-east-1 and deploy'),
+    'A failback of a, b must wait until c can move with them.',
+  ]);
 });

@@ -1,11 +1,14 @@
 import { expect, test } from '@jest/globals';
 import type { ClusterView } from '../../../functions/backup-ports.ts';
 import { findSuspectReason } from '../../../functions/backups/choose-backup.ts';
-import { type CacheFacts, type DatastoreFacts, listRemaining } from '../../../functions/recovery/remaining.ts';
+import { listCacheTasks } from '../../../functions/backups/situation/remaining.ts';
+import { toActiveCluster } from '../../../functions/backups/situation/situation.ts';
+import { type DatastoreFacts, isFailbackPremature, listRemaining } from '../../../functions/recovery/remaining.ts';
 import { dayMs, hourMs, minuteMs } from '../../../functions/shared/time.ts';
 import { east, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
 import { abroad, aDoubt, answered, atHome, catalog, denied, manifest, spare, withSpare } from '../backups/a-backup.ts';
+import { aCluster, aSituation, stored } from '../backups/a-situation.ts';
 
 const movedAt = instant(now - 2 * hourMs);
 const parameterIn = (region: string, primary = 'host') => ({
@@ -82,17 +85,16 @@ test.each([
 
 const [original, restored] = [{ status: 'available' }, { status: 'available', backup: 'catalog-1' }];
 const clustersOf = (...views: (ClusterView | undefined)[]) =>
-  [atHome, spare, abroad].map((cluster, index) => ({ ...cluster, view: answered(views[index]) }));
-const backedUp = (agoMs: number) => ({ lastGoodBackup: { backup: 'catalog-2', dataFrom: instant(now - agoMs) } });
-const cacheAtHome: CacheFacts = {
-  name: 'catalog',
+  [atHome, spare, abroad].map((cluster, index) => aCluster(cluster, views[index]));
+const backedUp = (agoMs: number) => ({
+  backups: [stored({ ...manifest, backup: 'catalog-2', region: west, dataFrom: instant(now - agoMs) })],
+});
+const cacheAtHome = {
   cache: { ...withSpare, every: '1d' },
   parameter: { ...parameterIn(east), epoch: { counter: 1, region: east } },
   clusters: clustersOf(original),
   ...backedUp(hourMs),
-  isDataAtRisk: false,
-  isSettled: true,
-  now,
+  now: new Date(now),
 };
 const away = (...views: (ClusterView | undefined)[]) => ({
   parameter: parameterIn(west),
@@ -110,17 +112,21 @@ test.each<[string, object, unknown]>([
   ['whose backup is an hour late', backedUp(dayMs + hourMs), []],
   ['whose backup is later', backedUp(dayMs + hourMs + 1), [task('backup')]],
   ["that is a datastore's copy", { parameter: undefined, ...backedUp(2 * dayMs) }, [task('backup')]],
-  ['whose backups are unknown', { lastGoodBackup: undefined }, undefined],
-  ['whose data is suspect', { ...backedUp(2 * dayMs), isDataAtRisk: true }, undefined],
+  ['whose backups are unknown', { backups: [] }, undefined],
+  ['whose data is suspect', { ...backedUp(2 * dayMs), mayHaveLostKeys: true }, undefined],
   [
     'with a restore that clients never used',
     { clusters: clustersOf(original, undefined, restored) },
     [cleanUp(abroad, true)],
   ],
   ["beside someone else's cluster", { clusters: clustersOf(original, original, original) }, []],
-  ['with a cluster that is being created', { clusters: clustersOf(original, { status: 'creating' }) }, undefined],
+  [
+    'with a cluster that is being created',
+    { clusters: clustersOf(original, { ...restored, status: 'creating' }) },
+    undefined,
+  ],
   ['until a deletion ends', { clusters: clustersOf(original, { ...restored, status: 'deleting' }) }, undefined],
-  ['with a cluster that cannot be read', { clusters: [{ ...abroad, view: denied }] }, undefined],
+  ['with a cluster that cannot be read', { clusters: [{ ...abroad, view: 'failed' }] }, undefined],
   ['after a rollback', { ...onSpare, clusters: clustersOf(original, restored) }, [cleanUp(atHome, true)]],
   ['after the clean-up', { ...onSpare, clusters: clustersOf(undefined, restored) }, []],
   [
@@ -140,6 +146,24 @@ test.each<[string, object, unknown]>([
     away({ ...original, globalReplicationGroupId: 'a' }, undefined, restored),
     [goHome],
   ],
+  ['there, and unproven', { ...away(original, undefined, restored), isUnproven: true }, [task('test')]],
+  ['at home, and unproven', { ...onSpare, clusters: clustersOf(original, restored), isUnproven: true }, [task('test')]],
+  [
+    'at home, and unproven beside a cluster that blocks its test',
+    { ...onSpare, clusters: clustersOf(original, restored, restored), isUnproven: true },
+    [cleanUp(abroad, true)],
+  ],
+  [
+    'there, with a companion that cannot move',
+    { ...away(undefined, undefined, restored), blockedCompanions: ['sessions'] },
+    [task('wait', { caches: ['sessions'] })],
+  ],
+  [
+    "there, while others' clusters have both IDs at home",
+    away({ ...original, globalReplicationGroupId: 'a' }, original, restored),
+    [task('changeId', { setting: 'replicationGroups.us-east-1' })],
+  ],
+  ['there, while its only ID at home is being freed', away({ status: 'deleting' }, original, restored), undefined],
   ['there, without a free ID', away(original, restored, restored), [task('freeId', { clusters: [atHome, spare] })]],
   [
     'there, without a spare',
@@ -156,7 +180,10 @@ test.each<[string, object, unknown]>([
     [goHome, cleanUp(atHome, true)],
   ],
 ])('the tasks of a cache %s', (_, facts, tasks) => {
-  expect(listRemaining({ ...cacheAtHome, ...facts })).toEqual(tasks);
+  const { parameter, backups, ...rest } = { ...cacheAtHome, ...facts };
+  const active = parameter && toActiveCluster(rest.cache, parameter, { condition: 'served' });
+  const regions = [east, west].map((region) => ({ region, backups: { value: backups } }));
+  expect(listCacheTasks(aSituation({ ...rest, active, regions }))).toEqual(tasks);
 });
 
 const suspect = (region: string, at: number) => ({
@@ -173,4 +200,19 @@ test.each([
   ['precedes a good one', [suspect(east, now - 1), good], parameterIn(east), undefined],
 ])('the decision that a suspect backup needs if it %s', (_, backups, parameter, reason) => {
   expect(findSuspectReason(backups, parameter)).toBe(reason);
+});
+
+test("a datastore's failback waits for a cache that shares its service, until that cache can move", () => {
+  const ecsServices = { [east]: [{ cluster: 'production', service: 'web' }] };
+  const shared = Object({
+    regions: [east, west],
+    datastores: { sessions: { ...sessions, ecsServices } },
+    backups: { catalog: { ...withSpare, ecsServices, network: {} } },
+  });
+  const task = { kind: 'failback', name: 'sessions', to: east } as const;
+  const others = [
+    { kind: 'test', name: 'catalog' },
+    { ...task, name: 'catalog' },
+  ] as const;
+  expect(others.map((other) => isFailbackPremature(shared, task, [task, other]))).toEqual([true, false]);
 });

@@ -4,12 +4,11 @@ import path from 'node:path';
 import { expect } from '@jest/globals';
 import { getBackupNotes } from '../../../functions/backups/restore/backup-notes.ts';
 import { formatNote } from '../../../functions/backups/restore/notes.ts';
-import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
-import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { eventually } from '../../support/eventually.ts';
 import { testSideBySide } from '../../support/side-by-side.ts';
-import { abroad, manifest as aManifest } from '../backups/a-backup.ts';
+import { manifest as aManifest } from '../backups/a-backup.ts';
+import { aRestoreContext } from '../backups/a-situation.ts';
 import { aServer } from './a-server.ts';
 import { countOn, storeKeys } from './expiring-keys.ts';
 
@@ -67,15 +66,6 @@ const backUp = async (dir: string, ttlOf: (index: number) => number): Promise<Ma
 };
 
 const dryRunOf = (manifest: Manifest): string => {
-  const facts: RestoreContext = {
-    deployment: unnamedDeployment,
-    request: { cache: 'catalog', dryRun: true },
-    region: abroad.region,
-    replicationGroupId: abroad.id,
-    backups: [],
-    cluster: undefined,
-    servingRegion: undefined,
-    now: new Date(),
-  };
+  const facts = aRestoreContext({ request: { cache: 'catalog', dryRun: true }, backups: [], now: new Date() });
   return getBackupNotes(manifest, facts).map(formatNote).join(' ');
 };

@@ -3,14 +3,14 @@ import { buildDeleteCommand, describeDeletion } from '../../../functions/backups
 import { describeFailedCluster } from '../../../functions/backups/restore/evaluate-restored.ts';
 import { advice, formatAwsCommand, getAdviceParts, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
-import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { gdfRestoreCommand } from '../../../functions/paging/pages/cluster-commands.ts';
 import { findRejectedMember, parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
 
 const staging = { account: '', name: 'staging' };
 const inTerminal = { ...staging, awsFlags: ' --profile ops', terminal: { program: 'npx gdf', flags: ' --sandbox' } };
 
 test.each([unnamedDeployment, staging])('the commands of a finding that %j stored are read back', (deployment) => {
-  const todo = advice`Delete it (${buildDeleteCommand({ region: 'us-west-2', id: 'c', kind: undefined })}). Then run: ${gdfCommand('restore', 'c', { test: true, clusterId: 'c-b' })}`;
+  const todo = advice`Delete it (${buildDeleteCommand({ region: 'us-west-2', id: 'c', kind: undefined })}). Then run: ${gdfRestoreCommand('c', { test: true, clusterId: 'c-b' })}`;
   expect(parseStoredAdvice(print(deployment, todo))).toEqual(todo);
 });
 

@@ -1,7 +1,25 @@
 import type { Advice } from '../../contract/advice.ts';
 import { type Cluster, listCacheClusters } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
-import { gdfCommand } from './gdf-command.ts';
+import { buildCommand } from './gdf-command.ts';
+
+/*
+ * The commands that restore, move or delete a cache's clusters. Advice must have passed the command's own check, so the
+ * linter allows these builders only in `backups/situation/`, or with a reason. Pure.
+ */
+
+type Names = string | readonly string[];
+type Options = Readonly<Record<string, unknown>>;
+
+export const gdfRestoreCommand = (caches: Names, options: Options = {}): Advice =>
+  buildCommand('restore', caches, options);
+
+/** Without names, it moves every cache. */
+export const gdfMoveCommand = (caches: readonly string[], options: Options & { readonly region: string }): Advice =>
+  buildCommand('move', caches, options);
+
+export const gdfCleanupCommand = (names: Names, options: Options = {}): Advice =>
+  buildCommand('cleanup', names, options);
 
 /** Builds the `gdf cleanup` command that names these clusters. Pure. */
 export const buildCleanupCommand = (
@@ -10,17 +28,8 @@ export const buildCleanupCommand = (
   options: { readonly dryRun?: true } = {},
 ): Advice => {
   const ids = clusters.map((cluster) => formatClusterArgument(config, cluster));
-  return gdfCommand('cleanup', ids, options);
+  return gdfCleanupCommand(ids, options);
 };
-
-/**
- * Builds the `gdf cleanup` command for a cache's old cluster. gdf deletes an original cluster only by its ID. Any other
- * is left to the cache's name, because an ID also overrides the checks for data that may still be wanted. Pure.
- */
-export const buildOldClusterCleanup = (
-  config: Pick<Config, 'backups'>,
-  { name, cluster, isRestored }: { readonly name: string; readonly cluster: Cluster; readonly isRestored: boolean },
-): Advice => (isRestored ? gdfCommand('cleanup', name) : buildCleanupCommand(config, [cluster]));
 
 /** Adds the Region if the ID alone would mean a cache, or a cluster in another Region too. */
 const formatClusterArgument = ({ backups = {} }: Pick<Config, 'backups'>, cluster: Cluster): string => {

@@ -1,17 +1,18 @@
-import { type Advice, advice, withStatement } from '../../contract/advice.ts';
-import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
+import type { Advice } from '../../contract/advice.ts';
+import { advice, withStatement } from '../../contract/advice.ts';
+import type { Cluster } from '../../contract/backup-clusters.ts';
 import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { describeFailback } from '../../paging/lead/remaining-tasks.ts';
-import { gdfCommand, gdfMoveCommand } from '../../paging/pages/gdf-command.ts';
+import { gdfMoveCommand, gdfRestoreCommand } from '../../paging/pages/cluster-commands.ts';
 import { hasDeclaredPath } from '../../placement/network-path.ts';
 import type { Problem } from '../../problems/problem.ts';
 import { formatTime } from '../../shared/time.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
 import type { LocalCache } from '../cache-entry.ts';
-import { getIdIfAmbiguous } from '../clusters.ts';
-import type { ClientWrites, OldClusterUsage } from './writes.ts';
+import { getIdIfAmbiguous, getIdSetting } from '../clusters.ts';
+import type { ClientWrites, OldClusterUsage } from '../old-clusters/writes.ts';
 
 /** What pages and gdf say about writes to an old cluster. */
 
@@ -47,7 +48,7 @@ export const adviseOnOldCluster = (
   const withHost = (text: string): Advice => withStatement('ChangeHost', text, host);
   const options = { existing: true, region, clusterId: getIdIfAmbiguous(cache, old), dryRun: true };
   const decision = `Decide which cluster to keep. If your applications have never left ${id}, it has the current data.`;
-  const comparison = advice`To keep ${id}, first compare the clusters: ${gdfCommand('restore', name, options)}`;
+  const comparison = advice`To keep ${id}, first compare the clusters: ${gdfRestoreCommand(name, options)}`;
   const keepActive = `To keep ${active.id} and lose the writes to the old cluster`;
   if (hasDeclaredPath(cache, { from: region, to: active.region }))
     return [
@@ -79,13 +80,12 @@ export const findOldClusterProblem = (
   old: OldCluster,
   { wasPaged, ...activeCache }: ActiveCache & { readonly wasPaged: boolean },
 ): Problem | undefined => {
-  const { region, id, host, usage } = old;
+  const { id, host, usage } = old;
   const { name, cache, parameter } = activeCache;
   const writes = usage?.writes;
   if (!writes?.isOverdue || !(wasPaged ? writes.isOngoing : writes.isRecent))
     return wasPaged && !usage?.isIdle ? keepOldClusterProblem(id) : undefined;
   const [action, ...alternatives] = adviseOnOldCluster(old, activeCache);
-  const setting = getSpareId(cache, region) === id ? `restore.${region}.spare` : `replicationGroups.${region}`;
   return {
     reason: 'OldClusterInUse',
     of: id,
@@ -97,7 +97,7 @@ export const findOldClusterProblem = (
       ...alternatives,
     ],
     details: [
-      `If ${id} has another purpose now, set backups.${name}.${setting} to a free ID and deploy to both Regions.`,
+      `If ${id} has another purpose now, set backups.${name}.${getIdSetting(cache, old)} to a free ID and deploy to both Regions.`,
       'This incident resolves after two hours without writes, or when the cluster is deleted.',
     ],
   };

@@ -4,12 +4,14 @@ import type { BackedUpCache } from '../../contract/backups.ts';
 import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import type { PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
+import type { Page } from '../../contract/page.ts';
 import type { RestoreReport } from '../../contract/restore.ts';
 import { gdfCommand, toGdfCommand } from '../../paging/pages/gdf-command.ts';
-import type { Page } from '../../paging/pages/page.ts';
 import { getDnsAction } from '../../publication/dns-advice.ts';
 import { buildDeletionWaitStep, introduceDeletion, listDeletionSteps } from '../deletion.ts';
-import { findSnapshotNode } from './notes.ts';
+import { findSnapshotNode } from '../restore/notes.ts';
+import type { RunRequest } from './commands.ts';
+import { asDryRun, toRestoreRun } from './commands.ts';
 
 type Guidance = Pick<Page, 'action' | 'facts' | 'requests' | 'commands'>;
 
@@ -19,16 +21,15 @@ type Guidance = Pick<Page, 'action' | 'facts' | 'requests' | 'commands'>;
  */
 export const buildRollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Guidance => {
   const { cache: name, region, outcome, obstacles, asked, backup, servedBy, dns, replicationGroupId: id } = report;
-  const localRequest = { region, stateMachine: names.restore, input: { cache: name, ...asked, backup } };
+  const localRequest = toRestoreRun(region, { cache: name, ...asked, backup });
   const { clusterId: _, ...remoteInput } = localRequest.input;
-  const dryRunRequest = { ...localRequest, input: { ...localRequest.input, dryRun: true } };
   if (asked?.backup === undefined || outcome !== 'planned')
     return {
       action: `Nothing was changed. ${servedBy === region ? (getDnsAction(dns) ?? 'If clients have the right data, no action is needed.') : `Repair or replace ${id}. The dry run below shows the steps, starting with its deletion.`}`,
       facts: [advice`To list the backups, run: ${gdfCommand('backups', name)}`],
       requests: [
         {
-          ...dryRunRequest,
+          ...asDryRun(localRequest),
           label: `To see how to ${servedBy === region ? 'roll back to' : `replace ${id} from`} ${backup}`,
         },
       ],
@@ -62,10 +63,7 @@ export const buildRollbackAdvice = (report: RestoreReport, cache: BackedUpCache)
   };
 };
 
-const listInPlaceRollbackSteps = (
-  report: RestoreReport,
-  request: Omit<PageRequest, 'label'>,
-): readonly PageCommand[] => {
+const listInPlaceRollbackSteps = (report: RestoreReport, request: RunRequest): readonly PageCommand[] => {
   const { region, replicationGroupId: id, kind, closedAt } = report;
   const cluster = { region, id, kind, snapshotNode: findSnapshotNode(report) };
   const deletion = introduceDeletion(
