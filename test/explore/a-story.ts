@@ -49,6 +49,7 @@ export const story = ({ down, ...more }: StoryOverrides): Story => {
       oldClusterAlerts: [],
       commands: [],
       tried: [],
+      triedAdvice: [],
       emptiedAt: {},
       byPeople: new Set(),
     },

@@ -6,7 +6,7 @@ import { advisedIn, asksForRestoreSettings } from './readings/remaining.ts';
 import { showsStillWriting } from './readings/words.ts';
 import type { Recording } from './record.ts';
 import { concerns } from './share.ts';
-import { type Command, MINUTE_MS, type Story } from './story.ts';
+import { type Command, isUnproven, MINUTE_MS, type Story } from './story.ts';
 import { listUnfinished, type Unfinished } from './unfinished.ts';
 
 /** What happens after the end of a story, while the engineer does what `gdf status` advises. */
@@ -17,7 +17,7 @@ export interface Epilogue {
   readonly commands: readonly Command[];
   /** The command that `gdf status` still advised when the engineer gave up. */
   readonly stillAdvised?: string | undefined;
-  /** The engineer gave up, because of this datastore or cache or another one. */
+  /** The engineer gave up on this datastore or cache or another one, after too many steps or a test that cannot pass. */
   readonly hasGivenUp?: boolean;
   /** Nothing remains for any datastore or cache. Those that recover together share their last page. */
   readonly areAllFinished?: boolean;
@@ -49,7 +49,10 @@ export const playEpilogue = async (engineer: Engineer): Promise<readonly Story[]
   recordings[0]?.story.events.push({ at: stage.now(), what: 'the engineer follows gdf status', by: 'nobody' });
   const stillAdvised = await followStatus(engineer);
   const areAllFinished = recordings.every(({ story }) => isFinished(story, stage.now()));
-  const outcome = { areAllFinished, hasGivenUp: stillAdvised !== undefined };
+  const outcome = {
+    areAllFinished,
+    hasGivenUp: stillAdvised !== undefined || recordings.some(({ story }) => hasFailedProof(story)),
+  };
   return parts.map(({ story, before }) => {
     const isOwn = (line: string): boolean => concerns(line, { name: story.name, config: stage.config });
     story.endedAt = stage.now();
@@ -114,6 +117,7 @@ const isFinished = (story: Story, at: number): boolean =>
 /** The engineer knows the usual primary Region, and accepts the data that a cache has now. */
 const isTask = ({ recordings }: Engineer, line: string): boolean =>
   /^gdf (backup|cleanup) /.test(line) ||
+  (isTest(line) && recordings.some(({ story }) => line.includes(story.name) && isProofDue(story))) ||
   (line.startsWith('gdf move ') &&
     recordings.some(({ story }) => line.includes(story.name) && line.includes(`--region ${story.home}`)));
 
@@ -132,6 +136,14 @@ const follow = async (engineer: Engineer, line: string, earlier: readonly string
   const next = own[isRealMove(own[0] ?? '') ? Math.floor(stage.random() * own.length) : 0] ?? offers[0];
   return next !== undefined && follow(engineer, next, seen);
 };
+
+export const isTest = (line: string): boolean => line.includes('--test');
+
+/** A test is optional, except for a serverless cache. If AWS cannot load its backups, the engineer gives up after one. */
+const isProofDue = (story: Story): boolean => isUnproven(story, Number.MAX_VALUE) && !hasFailedProof(story);
+
+const hasFailedProof = ({ serverless, commands }: Story): boolean =>
+  serverless?.canLoad === false && commands.some(({ line }) => isTest(line) && !isDryRun(line));
 
 export const isDryRun = (line: string): boolean => line.includes('--dry-run');
 export const verbOf = (line: string): string => line.split(' ', 2).join(' ');

@@ -193,7 +193,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
           region: 1,
           after: 'a promotion was called',
           seconds: 90,
-          minutes: 5,
+          minutes: 7,
         },
       ],
       lastsMinutes: 12,
@@ -355,7 +355,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     fault: 'The search credits a restore that lost a race with the cluster that the other restore created.',
     shape: 'caches',
     sequence: {
-      ...story(chapter(16, step('region-down', inUse), step('restore-all-empty', inUse, { seconds: 240 }))),
+      ...story(chapter(16, step('region-down', inUse), step('restore-all-empty', inUse, { seconds: 245 }))),
       ...{
         automation: 'auto',
         dns: 'none',
@@ -389,5 +389,237 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     fault: 'gdf status does not say how to delete the cluster of a rollback that was abandoned.',
     shape: 'spares',
     sequence: { ...story({ ...chapter(20, step('restore-to-spare', other)), onCall: 'declines' }), epilogue: true },
+  },
+  {
+    fault: 'A dry run passes although the cluster that it would reuse has been flushed.',
+    shape: 'sharded-spares',
+    sequence: {
+      automation: 'auto',
+      before: [
+        {
+          steps: [
+            { act: 'restore-in-console', of: 'catalog', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+            { act: 'flush', of: 'catalog', region: 1, after: 'the beginning', seconds: 420, minutes: 0 },
+          ],
+          lastsMinutes: 8,
+          onCall: 'follows',
+        },
+      ],
+      steps: [
+        {
+          act: 'region-down-nodes-replaced',
+          of: 'catalog',
+          region: 0,
+          after: 'the beginning',
+          seconds: 0,
+          minutes: 10,
+        },
+      ],
+      lastsMinutes: 20,
+      onCall: 'follows',
+    },
+  },
+  {
+    fault:
+      "If AWS loads only part of a serverless cache's backup, the cache stays unproven, which blocks its failback. gdf status keeps listing the failback.",
+    shape: 'serverless',
+    sequence: {
+      automation: 'auto',
+      before: [],
+      steps: [{ act: 'region-down', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 0 }],
+      lastsMinutes: 20,
+      deployment: 'staging',
+      answers: {
+        serverlessExport: 'several',
+        showsExporting: true,
+        serverlessStates: 'lower',
+        unknownServerlessSnapshot: 'empty',
+        serverlessFromS3: 'first-file',
+      },
+      epilogue: true,
+      onCall: 'approves',
+    },
+  },
+  {
+    fault:
+      "A blocked gdf move offers gdf cleanup without a dry run, so the only warning about the old cluster's writes is the one before its confirmation.",
+    shape: 'caches',
+    sequence: {
+      dns: 'none',
+      automation: 'approve',
+      before: [],
+      steps: [{ act: 'region-down', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 0 }],
+      lastsMinutes: 16,
+      deployment: 'staging',
+      answers: {
+        serverlessExport: 'several',
+        showsExporting: false,
+        serverlessStates: 'lower',
+        unknownServerlessSnapshot: 'empty',
+        serverlessFromS3: 'first-file',
+      },
+      epilogue: true,
+      onCall: 'approves',
+    },
+  },
+  {
+    fault:
+      'gdf offers a move to a Region that the services cannot reach, and does not say so. The serverless cache then stays unproven, which blocks the failback that gdf status keeps listing.',
+    shape: 'caches',
+    sequence: {
+      automation: 'auto',
+      before: [
+        {
+          steps: [{ act: 'restore-test', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'carts' }],
+          lastsMinutes: 3,
+        },
+        {
+          lastsMinutes: 4,
+          onCall: 'follows',
+          steps: [
+            {
+              act: 'move/all/keep-writing/yes',
+              of: 'carts',
+              region: 1,
+              after: 'the beginning',
+              seconds: 60,
+              minutes: 0,
+            },
+            {
+              act: 'stop-move/kill/restarting/retry',
+              of: 'legacy',
+              region: 1,
+              after: 'the beginning',
+              seconds: 0,
+              minutes: 0,
+            },
+            { act: 'cleanup/plain', of: 'legacy', region: 1, after: 'it was published', seconds: 31, minutes: 0 },
+          ],
+        },
+      ],
+      steps: [
+        { act: 'region-down', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'restore-all', of: 'carts', region: 1, after: 'the beginning', seconds: 360, minutes: 0 },
+      ],
+      lastsMinutes: 10,
+      deployment: 'staging',
+      compact: true,
+      ecsServices: true,
+      onCall: 'approves',
+      answers: {
+        serverlessExport: 'several',
+        showsExporting: true,
+        serverlessStates: 'lower',
+        unknownServerlessSnapshot: 'empty',
+        serverlessFromS3: 'first-file',
+      },
+      epilogue: true,
+    },
+  },
+  {
+    fault:
+      'For a serverless cache that was never proven, gdf cleanup asks for a restore test, which the unused cluster blocks.',
+    shape: 'serverless',
+    sequence: {
+      automation: 'auto',
+      before: [
+        {
+          steps: [
+            { act: 'restore-test', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'catalog' },
+            {
+              act: 'tasks-fail-without-breaker',
+              of: 'catalog',
+              region: 1,
+              after: 'the beginning',
+              seconds: 60,
+              minutes: 10,
+            },
+            {
+              act: 'task-definition-old-host',
+              of: 'catalog',
+              region: 0,
+              after: 'the beginning',
+              seconds: 1,
+              minutes: 10,
+            },
+            { act: 'tasks-unpeered', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 10 },
+          ],
+          lastsMinutes: 3,
+        },
+        {
+          steps: [
+            {
+              act: 'restore-crashes/WarmUp/before/always',
+              of: 'catalog',
+              region: 1,
+              after: 'the beginning',
+              seconds: 0,
+              minutes: 0,
+            },
+            { act: 'region-down', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'catalog' },
+            {
+              act: 'secretsmanager-fails',
+              of: 'catalog',
+              region: 1,
+              after: 'a promoted Region takes writes',
+              seconds: 600,
+              minutes: 0,
+            },
+            {
+              act: 'tasks-fail-without-breaker',
+              of: 'catalog',
+              region: 0,
+              after: 'a service was restarted',
+              seconds: 5,
+              minutes: 2,
+            },
+            { act: 'tasks-die', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 2 },
+          ],
+          lastsMinutes: 25,
+          onCall: 'follows',
+        },
+        {
+          steps: [
+            { act: 'restore-empty', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'catalog' },
+            { act: 'tasks-fail', of: 'catalog', region: 0, after: 'the beginning', seconds: 60, minutes: 5 },
+            {
+              act: 'deploy-service',
+              of: 'catalog',
+              region: 1,
+              after: 'a service was restarted',
+              seconds: 1,
+              minutes: 0,
+            },
+            {
+              act: 'tasks-unpeered',
+              of: 'catalog',
+              region: 0,
+              after: 'a service was restarted',
+              seconds: 300,
+              minutes: 0,
+            },
+          ],
+          lastsMinutes: 3,
+          onCall: 'follows',
+        },
+      ],
+      steps: [
+        { act: 'region-down', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'tasks-fail', of: 'catalog', region: 1, after: 'the beginning', seconds: 0, minutes: 2 },
+        { act: 'tasks-unpeered', of: 'catalog', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+      ],
+      lastsMinutes: 20,
+      onCall: 'follows',
+      deployment: 'staging',
+      answers: {
+        serverlessExport: 'several',
+        showsExporting: false,
+        serverlessStates: 'lower',
+        unknownServerlessSnapshot: 'not-found',
+        serverlessFromS3: 'create-failed',
+      },
+      ecsServices: true,
+      epilogue: true,
+    },
   },
 ];

@@ -51,12 +51,18 @@ const clientsMoved = (to?: number) =>
 const move = `gdf move sessions --region ${east}`;
 const dryRun = (loses: string) =>
   ran(11, `${move} --dry-run`, { result: `sessions  backup  ${loses}  passed\n  ${move} --keep-writing` });
+const failedTest = (canLoad: boolean): Overrides => ({
+  serverless: { canExport: true, canLoad, loadsPart: false },
+  commands: [ran(11, 'gdf restore sessions --test', { status: 1 })],
+});
 const noSettings = ran(11, 'gdf ready sessions', { status: 1, result: 'Add this to backups.sessions.restore.' });
 
 test.each<[kind: string, when: string, more: Overrides]>([
   ['nothing', 'nothing remains', {}],
   ['gdf move stays on the list', 'the engineer gives up', { ...away, stillAdvised: `${move} --dry-run` }],
   ['gdf backup fails', 'an advised command fails', { commands: [ran(11, 'gdf backup sessions', { status: 1 })] }],
+  ['gdf restore fails', 'a test fails although AWS can load the backup', failedTest(true)],
+  ['nothing', 'a test fails because AWS cannot', failedTest(false)],
   ['gdf move --dry-run leads nowhere', 'it gives no command', { commands: [ran(11, `${move} --dry-run`)] }],
   [
     'nothing',

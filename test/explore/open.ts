@@ -14,38 +14,6 @@ export interface OpenStory {
 
 export const openStories: readonly OpenStory[] = [
   {
-    id: 'flushed-before-cutover',
-    fault:
-      'A dry run passes although the cluster that it would reuse has been flushed. Only the real run counts its keys, and stops.',
-    world: { shape: 'sharded-spares', profile: 'economy' },
-    sequence: {
-      automation: 'auto',
-      before: [
-        {
-          steps: [
-            { act: 'restore-in-console', of: 'catalog', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
-            { act: 'flush', of: 'catalog', region: 1, after: 'the beginning', seconds: 420, minutes: 0 },
-          ],
-          lastsMinutes: 8,
-          onCall: 'follows',
-        },
-      ],
-      steps: [
-        {
-          act: 'region-down-nodes-replaced',
-          of: 'catalog',
-          region: 0,
-          after: 'the beginning',
-          seconds: 0,
-          minutes: 10,
-        },
-      ],
-      lastsMinutes: 20,
-      onCall: 'follows',
-    },
-    kinds: ['cache, advice works: gdf restore does not end the outage'],
-  },
-  {
     id: 'scaled-to-zero-during-restart',
     fault:
       'A service is scaled to zero during its restart, as gdf move advises, and a page says that it has no tasks while an old one is draining. DescribeServices does not count such a task, and Restart does not list tasks.',
@@ -68,56 +36,6 @@ export const openStories: readonly OpenStory[] = [
       onCall: 'follows',
     },
     kinds: ['services follow: "follow", and an old task runs'],
-  },
-  {
-    id: 'serverless-cache-loaded-in-part',
-    fault:
-      "If AWS loads only part of a serverless cache's backup, the cache stays unproven, which blocks its failback. gdf status keeps listing the failback, because the list does not know about the proof.",
-    world: { shape: 'serverless', profile: 'economy' },
-    sequence: {
-      automation: 'auto',
-      before: [],
-      steps: [{ act: 'region-down', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 0 }],
-      lastsMinutes: 20,
-      deployment: 'staging',
-      answers: {
-        serverlessExport: 'several',
-        showsExporting: true,
-        serverlessStates: 'lower',
-        unknownServerlessSnapshot: 'empty',
-        serverlessFromS3: 'first-file',
-      },
-      epilogue: true,
-      onCall: 'approves',
-    },
-    kinds: ['cache, a recovery ends: gdf move stays on the list'],
-  },
-  {
-    id: 'cleanup-offered-by-a-blocked-move',
-    fault:
-      "A blocked gdf move offers gdf cleanup without a dry run, so the only warning about the old cluster's writes is the one before its confirmation.",
-    world: { shape: 'caches', profile: 'economy' },
-    sequence: {
-      dns: 'none',
-      automation: 'approve',
-      before: [],
-      steps: [{ act: 'region-down', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 0 }],
-      lastsMinutes: 16,
-      deployment: 'staging',
-      answers: {
-        serverlessExport: 'several',
-        showsExporting: false,
-        serverlessStates: 'lower',
-        unknownServerlessSnapshot: 'empty',
-        serverlessFromS3: 'first-file',
-      },
-      epilogue: true,
-      onCall: 'approves',
-    },
-    kinds: [
-      'cache, a recovery ends: a deletion loses writes without saying so',
-      'cache, a recovery ends: gdf move stays on the list',
-    ],
   },
   {
     id: 'recovery-complete-without-tasks',
@@ -151,7 +69,7 @@ export const openStories: readonly OpenStory[] = [
           ],
         },
       ],
-      steps: [{ act: 'region-down', of: 'sessions', region: 0, after: 'the beginning', seconds: 0, minutes: 0 }],
+      steps: [{ act: 'region-down', of: 'sessions', region: 0, after: 'the beginning', seconds: 10, minutes: 0 }],
       lastsMinutes: 10,
       deployment: 'staging',
       compact: true,
@@ -159,7 +77,12 @@ export const openStories: readonly OpenStory[] = [
       epilogue: true,
       onCall: 'approves',
     },
-    kinds: ['pager: DIFFERENCE/NoTasksAfterMove stays open'],
+    kinds: [
+      'cache, services follow: gdf says "follows", and an old task runs',
+      'over: last word is DIFFERENCE',
+      'pager: DIFFERENCE/NoTasksAfterMove stays open',
+      'services follow: gdf says "follows", and an old task runs',
+    ],
   },
   {
     id: 'stale-record-hidden-by-a-failed-check',
@@ -228,174 +151,6 @@ export const openStories: readonly OpenStory[] = [
       onCall: 'follows',
     },
     kinds: ['true: loss told too great'],
-  },
-  {
-    id: 'move-offered-without-a-path',
-    fault:
-      'gdf offers a move to a Region that the services cannot reach, and does not say so. The serverless cache then stays unproven, which blocks the failback that gdf status keeps listing.',
-    world: { shape: 'caches', profile: 'economy' },
-    sequence: {
-      automation: 'auto',
-      before: [
-        {
-          steps: [{ act: 'restore-test', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'carts' }],
-          lastsMinutes: 3,
-        },
-        {
-          lastsMinutes: 4,
-          onCall: 'follows',
-          steps: [
-            {
-              act: 'move/all/keep-writing/yes',
-              of: 'carts',
-              region: 1,
-              after: 'the beginning',
-              seconds: 60,
-              minutes: 0,
-            },
-            {
-              act: 'stop-move/kill/restarting/retry',
-              of: 'legacy',
-              region: 1,
-              after: 'the beginning',
-              seconds: 0,
-              minutes: 0,
-            },
-            { act: 'cleanup/plain', of: 'legacy', region: 1, after: 'it was published', seconds: 31, minutes: 0 },
-          ],
-        },
-      ],
-      steps: [
-        { act: 'region-down', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
-        { act: 'restore-all', of: 'carts', region: 1, after: 'the beginning', seconds: 360, minutes: 0 },
-      ],
-      lastsMinutes: 10,
-      deployment: 'staging',
-      compact: true,
-      ecsServices: true,
-      onCall: 'approves',
-      answers: {
-        serverlessExport: 'several',
-        showsExporting: true,
-        serverlessStates: 'lower',
-        unknownServerlessSnapshot: 'empty',
-        serverlessFromS3: 'first-file',
-      },
-      epilogue: true,
-    },
-    kinds: [
-      'cache, a recovery ends: a deletion loses writes without saying so',
-      'cache, a recovery ends: gdf move stays on the list',
-      'cache, path is told: not in an offer of gdf',
-    ],
-  },
-  {
-    id: 'cleanup-and-test-block-each-other',
-    fault:
-      'For a serverless cache that was never proven, gdf cleanup asks for a restore test, which the unused cluster blocks. Neither command knows what the other requires.',
-    world: { shape: 'serverless', profile: 'economy' },
-    sequence: {
-      automation: 'auto',
-      before: [
-        {
-          steps: [
-            { act: 'restore-test', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'catalog' },
-            {
-              act: 'tasks-fail-without-breaker',
-              of: 'catalog',
-              region: 1,
-              after: 'the beginning',
-              seconds: 60,
-              minutes: 10,
-            },
-            {
-              act: 'task-definition-old-host',
-              of: 'catalog',
-              region: 0,
-              after: 'the beginning',
-              seconds: 1,
-              minutes: 10,
-            },
-            { act: 'tasks-unpeered', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 10 },
-          ],
-          lastsMinutes: 3,
-        },
-        {
-          steps: [
-            {
-              act: 'restore-crashes/WarmUp/before/always',
-              of: 'catalog',
-              region: 1,
-              after: 'the beginning',
-              seconds: 0,
-              minutes: 0,
-            },
-            { act: 'region-down', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'catalog' },
-            {
-              act: 'secretsmanager-fails',
-              of: 'catalog',
-              region: 1,
-              after: 'a promoted Region takes writes',
-              seconds: 600,
-              minutes: 0,
-            },
-            {
-              act: 'tasks-fail-without-breaker',
-              of: 'catalog',
-              region: 0,
-              after: 'a service was restarted',
-              seconds: 5,
-              minutes: 2,
-            },
-            { act: 'tasks-die', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 2 },
-          ],
-          lastsMinutes: 25,
-          onCall: 'follows',
-        },
-        {
-          steps: [
-            { act: 'restore-empty', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'catalog' },
-            { act: 'tasks-fail', of: 'catalog', region: 0, after: 'the beginning', seconds: 60, minutes: 5 },
-            {
-              act: 'deploy-service',
-              of: 'catalog',
-              region: 1,
-              after: 'a service was restarted',
-              seconds: 1,
-              minutes: 0,
-            },
-            {
-              act: 'tasks-unpeered',
-              of: 'catalog',
-              region: 0,
-              after: 'a service was restarted',
-              seconds: 300,
-              minutes: 0,
-            },
-          ],
-          lastsMinutes: 3,
-          onCall: 'follows',
-        },
-      ],
-      steps: [
-        { act: 'region-down', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
-        { act: 'tasks-fail', of: 'catalog', region: 1, after: 'the beginning', seconds: 0, minutes: 2 },
-        { act: 'tasks-unpeered', of: 'catalog', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
-      ],
-      lastsMinutes: 20,
-      onCall: 'follows',
-      deployment: 'staging',
-      answers: {
-        serverlessExport: 'several',
-        showsExporting: false,
-        serverlessStates: 'lower',
-        unknownServerlessSnapshot: 'not-found',
-        serverlessFromS3: 'create-failed',
-      },
-      ecsServices: true,
-      epilogue: true,
-    },
-    kinds: ['cache, a recovery ends: gdf cleanup stays on the list'],
   },
   {
     id: 'move-loses-a-stopped-writer',
@@ -485,7 +240,8 @@ export const openStories: readonly OpenStory[] = [
   },
   {
     id: 'follows-beside-an-old-task',
-    fault: 'gdf says that a service follows a restored cache while a task from before the cutover is still running.',
+    fault:
+      'gdf says that a service follows a restored cache while a task from before the cutover is still running. The story has a second fault: a restore replaces a deleted standalone node under its ID, and WatchCaches publishes the new host seconds before the run does, because it does not wait for a running restore.',
     world: { shape: 'application', profile: 'economy' },
     sequence: {
       automation: 'approve',
@@ -498,7 +254,23 @@ export const openStories: readonly OpenStory[] = [
       deployment: 'staging',
       ecsServices: true,
     },
-    kinds: ['cache, services follow: gdf says "follows", and an old task runs'],
+    kinds: ['cache, services follow: gdf says "follows", and an old task runs', 'promise N15 is broken'],
+  },
+  {
+    id: 'held-restore-stays-open',
+    fault:
+      'A restore is held because the cache is only full. The cache recovers, and nothing resolves the incident of that restore.',
+    world: { shape: 'cache', profile: 'economy' },
+    sequence: {
+      automation: 'auto',
+      steps: [
+        { act: 'cache-full', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'restore-after-dry-run', of: 'catalog', region: 0, after: 'the beginning', seconds: 360, minutes: 0 },
+      ],
+      lastsMinutes: 12,
+      onCall: 'follows',
+    },
+    kinds: ['cache, pager: RESTORING stays open'],
   },
   {
     id: 'nothing-to-do-beside-held',

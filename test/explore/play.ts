@@ -239,8 +239,8 @@ const keepWatch = (run: Run, { stage, story, reader }: StorySubject): void => {
     stage.after(15_000, readPages);
   };
   const lookAtStatus = async (): Promise<void> => {
-    if (run.onCall) await reader.run(`gdf status ${story.name}`);
-    if (run.onCall && story.isCache) await reader.run(`gdf ready ${story.name}`);
+    if (run.onCall) await reader.consult(`gdf status ${story.name}`);
+    if (run.onCall && story.isCache) await reader.consult(`gdf ready ${story.name}`);
     stage.after((2 + stage.random() * (hasSeveralCaches(stage.config) ? 30 : 10)) * MINUTE_MS, lookAtStatus);
   };
   const watchServices = async (): Promise<void> => {

@@ -5,6 +5,7 @@ import { isA } from './events.ts';
 import { isConditional, isFor, isForLater, type Offer, offersToGdf } from './readings/offers.ts';
 import { anyOf, executionIn, isRecordConflict, statesBadRestore } from './readings/pages.ts';
 import { type ProductOutput, wrapOutput } from './readings/reading.ts';
+import { changesAdvisedIn } from './readings/remaining.ts';
 import { isRestartStuck } from './readings/services.ts';
 import { advisesWaiting, warnsOfPath } from './readings/statements.ts';
 import {
@@ -45,6 +46,7 @@ interface OfferedCommand extends Offer {
 }
 
 const isToChoose = isFor('ChooseBackup');
+const isToCheckFirst = isFor('CheckFirst');
 const isToReplace = isFor('ReplaceCluster');
 export const isToRestore = isFor('Restore');
 
@@ -98,6 +100,8 @@ export interface Reader {
   readonly carryOut: (line: string) => Promise<void>;
   /** Dry-runs each command in a page that would change something. */
   readonly tryAll: (page: SeenPage) => Promise<void>;
+  /** Runs `gdf status` or `gdf ready`, and dry-runs each restore, move or clean-up that it advises. */
+  readonly consult: (line: string) => Promise<void>;
   /** Does what a page says. Returns whether that changed anything. */
   readonly follow: (page: SeenPage, onCall: NonNullable<Chapter['onCall']>) => Promise<boolean>;
 }
@@ -110,19 +114,42 @@ export const createReader = (recording: Recording, gdf: Gdf): Reader => {
     const { status, ...printed } = await gdf.run(line);
     return { line, at, endedAt: stage.now(), status, result: printed.result, ...wrapOutput(printed) };
   };
+  const dryRun = async (line: string): Promise<Command> => ({
+    ...(await type(line.includes('--dry-run') ? line : `${line} --dry-run`)),
+    line,
+  });
   const run: Reader['run'] = async (line, more) => {
     const command = { ...(await type(line)), ...more };
     story.commands.push(command);
     return command;
   };
   const tryAll: Reader['tryAll'] = async (page) => {
-    const offers = offersToGdf(page).filter(({ line }) => !/^gdf (status|ready)/.test(line));
+    const offers = offersToGdf(page).filter(({ line }) => !/^gdf (status|ready|backups)/.test(line));
     // Runs sequentially, because gdf names a run after the time and the process, and all commands share this process.
     for (const offer of offers) {
       const { line } = offer;
-      const ran = await type(line.includes('--dry-run') ? line : `${line} --dry-run`);
-      story.tried.push({ ...ran, line, offer, page });
+      story.tried.push({ ...(await dryRun(line)), offer, page });
     }
+  };
+
+  const consult: Reader['consult'] = async (line) => {
+    const advisedBy = await run(line);
+    for (const advised of new Set(story.isCache ? changesAdvisedIn(advisedBy) : []))
+      story.triedAdvice.push({ ...(await dryRun(advised)), advisedBy });
+  };
+
+  /** Runs the dry run that a page begins with, and takes the steps that it gives. Returns whether there were any. */
+  const checkFirst = async (line: string, page: SeenPage): Promise<boolean> => {
+    tell(page, line);
+    const answer = await run(line, { page });
+    const region = regionIn(line);
+    const isInTheWay = !line.includes('--existing') && deletionsIn(answer).some((each) => each.region === region);
+    const isAccepted = answer.status === 0 || isInTheWay;
+    const accepting = restoresIn(answer).find((each) => each.endsWith('--accept') && warnsOfFewKeys(answer));
+    if (!isAccepted && !accepting) return false;
+    if (isInTheWay) await deleteCluster(recording, findBlockingCluster(recording, answer, line));
+    correctSecret(recording, await run(accepting ?? line.replace(' --dry-run', ''), { page, endsOutage: true }));
+    return true;
   };
   const tell = (page: SeenPage, what: string): void =>
     void story.events.push({ at: stage.now(), what: `somebody does as "${page.subject}" says: ${what}`, by: 'reader' });
@@ -147,11 +174,14 @@ export const createReader = (recording: Recording, gdf: Gdf): Reader => {
       // This is not a rollback, so the operator chooses the latest backup.
       const line = isToChoose(offer) ? offer.line.replace(' --dry-run', '') : offer.line;
       const known = { ...gatherFacts(recording, { page, line }), onCall };
+      const isNeeded = known.isDown && !known.hasData && !known.isBusy && onCall !== 'declines';
+      if (isToCheckFirst(offer) && isNeeded && (await checkFirst(line, page))) return true;
       const [purpose, , endsOutage] = purposes.find(([isIt, when]) => isIt({ ...offer, page }) && when(known)) ?? [];
       if (!purpose) continue;
       if (isToChoose(offer) && !known.isGoing) continue;
       if (isToChoose(offer) || isToReplace(offer))
         await deleteCluster(recording, findBlockingCluster(recording, page, line));
+      if (isToRestore(offer) && isForLater(offer)) await awaitDeletions(recording, regionIn(line));
       for (const { region = '', id } of statesBadRestore(page) ? deletionsIn(page) : [])
         await deleteCluster(recording, { region, id });
       tell(page, line);
@@ -166,7 +196,7 @@ export const createReader = (recording: Recording, gdf: Gdf): Reader => {
     }
     return false;
   };
-  return { run, tryAll, follow, carryOut: (line) => carryOut(recording, run, line) };
+  return { run, tryAll, consult, follow, carryOut: (line) => carryOut(recording, run, line) };
 };
 
 const carryOut = async (recording: Recording, run: Reader['run'], line: string): Promise<void> => {
@@ -213,6 +243,13 @@ const deleteCluster = async ({ stage, story }: Recording, cluster: ClusterRef): 
   } catch (error) {
     story.events.push({ at: stage.now(), what: `${cluster.id} is not deleted: ${error}`, by: 'reader' });
   }
+};
+
+const awaitDeletions = async (recording: Recording, region: string | undefined): Promise<void> => {
+  const { caches, elasticache } = recording.stage;
+  for (const cluster of caches.clusters)
+    if (cluster.region === region && elasticache.status(cluster) === 'deleting')
+      await deleteCluster(recording, cluster);
 };
 
 const regionIn = (line: string): string | undefined => /--region (\S+)/.exec(line)?.[1];

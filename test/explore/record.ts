@@ -84,6 +84,7 @@ export const record = (
   const story: Story = {
     ...{ name, isCache: !policy, regions, policy: policy ?? ofCaches, beganAt: now(), healedAt: now(), endedAt: now() },
     ...{ events, writes: [], promotions: [], moves: [], looks: [], pages: [], alerts: [], commands: [], tried: [] },
+    triedAdvice: [],
     ...{
       emptiedAt: {},
       byPeople: new Set(),

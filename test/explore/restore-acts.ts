@@ -30,7 +30,7 @@ const deleteAsAdvised: Act['begin'] = async ({ datastore, people, now }, _, { gd
   const ready = await gdf(`gdf ready ${datastore}`);
   const read = [...pages.filter(({ at }) => at > now() - 10 * MINUTE_MS).slice(-1), ready];
   const [cleanup] = cleanupsIn(ready);
-  const offered = cleanup ? deletableIn(await gdf(`${cleanup} --dry-run --json`)) : [];
+  const offered = cleanup ? deletableIn(await gdf(`${cleanup.replace(' --dry-run', '')} --dry-run --json`)) : [];
   const { region, id } = [...read.flatMap(deletionsIn), ...offered].at(-1) ?? {};
   if (region && id) await people.deleteCluster({ region, id });
 };

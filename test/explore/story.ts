@@ -38,6 +38,11 @@ export interface DryRunAttempt extends Command {
   readonly offer: Offer;
 }
 
+/** The dry run of a command that `gdf status` or `gdf ready` has just advised. */
+export interface AdviceAttempt extends Command {
+  readonly advisedBy: Command;
+}
+
 /** A cutover of the clients of a cache under `backups` to another cluster. */
 interface Move {
   readonly at: number;
@@ -318,6 +323,7 @@ export interface Story {
   readonly otherOldClusterAlerts?: SeenAlert[];
   readonly commands: Command[];
   readonly tried: DryRunAttempt[];
+  readonly triedAdvice: AdviceAttempt[];
   /** When a cluster last restarted empty, by its id. */
   readonly emptiedAt: Record<string, number>;
   /** ARNs of executions that operators started. */

@@ -16,6 +16,18 @@ export const advisedIn = reading('a command that gdf advises', ({ result = '' })
   ),
 );
 
+/** The commands that would change a cache's clusters, wherever they are in a line. */
+const listChanges = (text: string): readonly string[] =>
+  text.replaceAll(/ --deployment \S+/g, '').match(/gdf (?:restore|move|cleanup)(?: [\w-]+)+(?=$|\. )/gm) ?? [];
+
+export const changesAdvisedIn = reading('a change that gdf advises', ({ result = '' }) => listChanges(result));
+
+/** The second line of `gdf status NAME` is the next step. The lines below it are alternatives, or come later. */
+export const nextChangeIn = reading(
+  'a change that is the next step',
+  ({ result = '' }) => listChanges(result.split('\n')[1] ?? '')[0],
+);
+
 /** Unlike `showsNothingToDo`, this also reads the last line of an overview. */
 export const showsNothingLeft = reading('gdf status has nothing left', ({ result }) => result?.includes(nothingToDo));
 

@@ -1,3 +1,4 @@
+import { isTest } from '../epilogue.ts';
 import { isA } from '../events.ts';
 import type { Requirement } from '../fault-model.ts';
 import { awaited } from '../pager.ts';
@@ -12,6 +13,7 @@ import {
   namesCooldown,
   reportsMove,
 } from '../readings/pages.ts';
+import { nextChangeIn } from '../readings/remaining.ts';
 import {
   allowedMsIn,
   dataFromIn,
@@ -23,6 +25,7 @@ import {
 import { showsWrites } from '../readings/verdicts.ts';
 import { asksForAccept, keyCountsIn, pagedKeysIn } from '../readings/words.ts';
 import {
+  type AdviceAttempt,
   type Command,
   type DryRunAttempt,
   type Finding,
@@ -37,12 +40,13 @@ import {
 } from '../story.ts';
 
 /**
- * A command that a page offers is accepted, and ends the outage if that is its purpose. The loss never exceeds what was
+ * A command that a page, `gdf status` or `gdf ready` offers is accepted, and ends the outage if that is its purpose. The loss never exceeds what was
  * reported, and clients never end up on a cluster with less data than was reported.
  */
 export const adviceWorks = (story: Story): readonly Finding[] => [
   ...story.pages.flatMap((page) => toLostRegion(story, page)),
   ...story.tried.flatMap((tried) => failsImmediately(story, tried)),
+  ...story.triedAdvice.flatMap((tried) => contradictsAdvice(story, tried)),
   ...followed(story),
 ];
 
@@ -88,6 +92,24 @@ const failsImmediately = (story: Story, tried: DryRunAttempt): readonly Finding[
   const text = `${line} of "${page.subject}" at ${formatStoryTime(story, page.at)}: ${formatExcerpt(tried, 5)}`;
   return [{ kind: `"${purposeOf(offer)}" ${status === 1 ? 'holds' : 'is refused'} at once`, at: page.at, text }];
 };
+
+/** A command rejects what gdf has just advised, or holds it although it was not advised as a dry run or an alternative. */
+const contradictsAdvice = (story: Story, tried: AdviceAttempt): readonly Finding[] => {
+  const { advisedBy, line, status, endedAt } = tried;
+  const isDue = verbOf(advisedBy) === 'gdf ready' || nextChangeIn(advisedBy) === line;
+  if (status === 0 || (status === 1 && (!isDue || line.includes('--dry-run')))) return [];
+  if (isTest(line) && hasRecentTest(story, endedAt)) return [];
+  // gdf knows only what the health checks have recorded, and they run once a minute.
+  if (isOvertaken(story, advisedBy.at - 2 * MINUTE_MS, endedAt)) return [];
+  const kind = `${verbOf(tried)} from ${verbOf(advisedBy)} ${status === 1 ? 'holds' : 'is refused'} at once`;
+  return [
+    { kind, at: advisedBy.at, text: `${line} at ${formatStoryTime(story, advisedBy.at)}: ${formatExcerpt(tried, 5)}` },
+  ];
+};
+
+/** gdf does not list running tests. The cluster of one remains until the next pass has deleted it, and its dry run says so. */
+const hasRecentTest = ({ commands }: Story, at: number): boolean =>
+  commands.some((each) => isTest(each.line) && each.at <= at && each.endedAt > at - 12 * MINUTE_MS);
 
 /** The page offers the command only for an outage or a failed successor, and gdf detects neither. */
 const isNeedless = (story: Story, { page, offer, endedAt }: DryRunAttempt): boolean => {

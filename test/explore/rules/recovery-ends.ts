@@ -1,4 +1,4 @@
-import { type Epilogue, isDryRun, listDoable, MAX_STEPS, verbOf } from '../epilogue.ts';
+import { type Epilogue, isDryRun, isTest, listDoable, MAX_STEPS, verbOf } from '../epilogue.ts';
 import { incidentsOf } from '../pager.ts';
 import { isRecoveryComplete } from '../readings/pages.ts';
 import { advisedIn, reportsMissedCutover, showsNothingLeft, withTasksIn } from '../readings/remaining.ts';
@@ -40,11 +40,11 @@ const reachesEmptyList: Check = ({ story, stillAdvised }) =>
         },
       ];
 
-/** A dry run may be blocked, but must give the next command either way. */
+/** A dry run may be blocked, but must give the next command either way. A test fails if AWS cannot load the backup. */
 const commandsWork: Check = ({ story, commands }) =>
   commands
     .filter((command) => (isDryRun(command.line) ? advisedIn(command).length === 0 : command.status !== 0))
-    .filter(({ line }) => !/^gdf (status|ready)/.test(line))
+    .filter(({ line }) => !/^gdf (status|ready)/.test(line) && !(isTest(line) && story.serverless?.canLoad === false))
     .map((command) => ({
       kind: `${verbOf(command.line)} ${isDryRun(command.line) ? '--dry-run leads nowhere' : 'fails'}`,
       requirement: 'service',
