@@ -49,13 +49,15 @@ const passed = {
   isDataProven: true,
 };
 const check = { checkedAt: ago(5 * minuteMs), settings: 's', findings: [] };
-const notes = (more: object = {}) => ({ notes: answered({ outage: undefined, tests: { passed }, check, ...more }) });
+const journal = (more: object = {}) => ({
+  journal: answered({ outage: undefined, tests: { passed }, check, ...more }),
+});
 const dark = { outcome: 'dark', detail: 'no response' } as const;
-const lost = { cluster: dark, published: dark, notes: dark };
+const lost = { cluster: dark, published: dark, journal: dark };
 const outage = { since: ago(hourMs), told: [], revision: 1 };
 
 const reading = (there: Partial<CacheRegion> = {}, here: Partial<CacheRegion> = {}): CacheState => {
-  const both = { published: answered(aDoubt.parameter), ...notes() };
+  const both = { published: answered(aDoubt.parameter), ...journal() };
   const regions = [
     { region: home, cluster: answered({ status: 'available' }), ...both, ...here },
     { region: away, cluster: answered(undefined), backup: answered(manifest), ...both, ...there },
@@ -74,7 +76,7 @@ const reading = (there: Partial<CacheRegion> = {}, here: Partial<CacheRegion> = 
 const restored = (there: Partial<CacheRegion> = {}): CacheState => {
   const published = answered({ ...aDoubt.parameter, primaryRegion: away, epoch: { counter: 2, region: away } });
   return reading(
-    { published, cluster: answered({ status: 'available' }), ...notes({ tests: {} }), ...there },
+    { published, cluster: answered({ status: 'available' }), ...journal({ tests: {} }), ...there },
     { published },
   );
 };
@@ -90,15 +92,15 @@ const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLin
 
 test.each([
   [/us-east-1 is in use.*Nothing to do.*3 hours old +passed 3 days ago, in 12 min/s, true, reading()],
-  [/restore catalog --test --sandbox.*never/s, true, reading(notes({ tests: {} }))],
+  [/restore catalog --test --sandbox.*never/s, true, reading(journal({ tests: {} }))],
   [/no good backup.*none/s, true, reading({ backup: answered(undefined) })],
   [/not read/, true, reading({ backup: denied })],
   [
     /cannot write: writes to us-east-1 have been failing since 2026-12-22 02:00:00 UTC.*restore the cache/s,
     false,
-    reading({}, notes({ outage })),
+    reading({}, journal({ outage })),
   ],
-  [/cannot write.*us-east-1 +not responding/s, false, reading(notes({ outage }), lost)],
+  [/cannot write.*us-east-1 +not responding/s, false, reading(journal({ outage }), lost)],
   [/Cannot confirm that clients can write/, false, reading({}, lost)],
   [
     /Cannot confirm that clients can write.*who deleted catalog-use1/s,
@@ -115,18 +117,18 @@ test.each([
   [
     /Clients that use \S+ cannot reach the active cluster: the DNS record could not be updated.*RecordNotChanged: .* manually/s,
     false,
-    reading({}, notes({ differences: ['RecordNotChanged'] })),
+    reading({}, journal({ differences: ['RecordNotChanged'] })),
   ],
   [
     /Cannot confirm that clients can write: a parameter.*Unconfirmed: a parameter/s,
     false,
-    reading({}, notes({ outage, differences: ['Unconfirmed'] })),
+    reading({}, journal({ outage, differences: ['Unconfirmed'] })),
   ],
   [/parameter in us-west-2 may be unable to reach the active cluster/, false, reading({ published: dark })],
   [
     /us-west-2 may be unable.*a parameter was edited/,
     false,
-    reading(notes({ differences: ['ParameterEdited (plain)'] })),
+    reading(journal({ differences: ['ParameterEdited (plain)'] })),
   ],
   [/us-east-1 is in use.*--timeout 30 --sandbox.*us-west-2 +not responding/s, true, reading({ ...lost, backup: dark })],
   [
@@ -138,28 +140,28 @@ test.each([
   [
     /cannot write: writes to us-west-2 have been failing.*--region us-east-1 --dry-run --existing/s,
     false,
-    restored(notes({ outage })),
+    restored(journal({ outage })),
   ],
   [
     /resume the restore in us-west-2.*creating catalog-usw2, but there appears to be no run/s,
     false,
-    reading({ cluster: answered({ status: 'creating', backup: manifest.backup }) }, notes({ outage })),
+    reading({ cluster: answered({ status: 'creating', backup: manifest.backup }) }, journal({ outage })),
   ],
   [
     /returns OOM.*Free memory.*restore will not help/s,
     false,
-    reading({}, notes({ outage: { ...outage, cause: { refusal: 'OOM' } } })),
+    reading({}, journal({ outage: { ...outage, cause: { refusal: 'OOM' } } })),
   ],
-  [/Wait for the restore.*has been running in us-west-2/, false, { ...reading({}, notes({ outage })), run: aRun }],
+  [/Wait for the restore.*has been running in us-west-2/, false, { ...reading({}, journal({ outage })), run: aRun }],
   [
     /restore in us-west-2.*restore catalog --region us-west-2 --backup catalog-\d+ --sandbox.*Someone stopped/s,
     false,
-    { ...reading({}, notes({ outage })), stopped: { ...aRun, asked: { backup: manifest.backup } } },
+    { ...reading({}, journal({ outage })), stopped: { ...aRun, asked: { backup: manifest.backup } } },
   ],
   [
     /resume the restore in us-west-2.*only if they have a network path to it/s,
     false,
-    { ...reading({}, notes({ outage })), cache: { ...catalog, network: {} }, stopped: { ...aRun, asked: {} } },
+    { ...reading({}, journal({ outage })), cache: { ...catalog, network: {} }, stopped: { ...aRun, asked: {} } },
   ],
   [
     /Keys were lost(?!.*gdf load).*gdf restore/s,
@@ -167,7 +169,7 @@ test.each([
     {
       ...reading(
         {},
-        { cluster: answered({ status: 'creating' }), ...notes({ losses: [{ since: ago(0), at: ago(0) }] }) },
+        { cluster: answered({ status: 'creating' }), ...journal({ losses: [{ since: ago(0), at: ago(0) }] }) },
       ),
       lastGoodBackup: manifest,
     },
@@ -176,19 +178,19 @@ test.each([
     /has no keys(?!.*gdf (load|restore)).*--accept/s,
     true,
     {
-      ...reading({}, notes({ losses: [{ since: ago(0), at: ago(0) }] })),
+      ...reading({}, journal({ losses: [{ since: ago(0), at: ago(0) }] })),
       lastGoodBackup: { ...manifest, keys: 0 },
     },
   ],
   [
     /Keys were lost.*gdf load catalog --sandbox/,
     true,
-    { ...reading({}, notes({ losses: [{ since: ago(0), at: ago(0) }] })), lastGoodBackup: manifest },
+    { ...reading({}, journal({ losses: [{ since: ago(0), at: ago(0) }] })), lastGoodBackup: manifest },
   ],
   [
     /Nothing to do/,
     true,
-    { ...reading({}, notes({ losses: [{ since: ago(dayMs), at: ago(dayMs) }] })), lastGoodBackup: manifest },
+    { ...reading({}, journal({ losses: [{ since: ago(dayMs), at: ago(dayMs) }] })), lastGoodBackup: manifest },
   ],
   [/use the datastore sessions/, true, { ...reading(), sourceDatastore: 'sessions' }],
 ])('gdf status for a cache prints %s', (words, canAllWrite, read) => {
@@ -203,27 +205,27 @@ test.each([
   [
     /RestoreUntested: The settings.*\n.*restore catalog --test --sandbox/,
     true,
-    notes({ check: { ...check, settings: 'new' } }),
+    journal({ check: { ...check, settings: 'new' } }),
   ],
-  [/has not run a check yet/, true, notes({ check: undefined })],
+  [/has not run a check yet/, true, journal({ check: undefined })],
   [
     /12 min\.$/,
     true,
-    notes({
+    journal({
       check: { ...check, findings: [finding('TestClusterLeft', 'testCluster'), finding('NoBackup', 'backup')] },
     }),
   ],
   [
     /would not work.*gdf explain RestoreWouldFail/s,
     false,
-    notes({ check: { ...check, findings: [finding('RestoreWouldFail', 'login')] } }),
+    journal({ check: { ...check, findings: [finding('RestoreWouldFail', 'login')] } }),
   ],
-  [/RestoreTestFailed/, false, notes({ tests: { failed: { at: ago(0), execution: 'two', reason: 'r' } } })],
+  [/RestoreTestFailed/, false, journal({ tests: { failed: { at: ago(0), execution: 'two', reason: 'r' } } })],
   [/RestoreDiffers.*IPv6/, true, { backup: answered({ ...manifest, settings: { networkType: 'dual_stack' } }) }],
   [/NoBackup/, false, { backup: answered(undefined) }],
   [/backup-age/, true, { backup: answered({ ...manifest, dataFrom: ago(3 * dayMs) }) }],
-  [/has not run a check for 3 hours/, false, notes({ check: { ...check, checkedAt: ago(3 * hourMs) } })],
-  [/journal cannot be read/, false, { notes: dark }],
+  [/has not run a check for 3 hours/, false, journal({ check: { ...check, checkedAt: ago(3 * hourMs) } })],
+  [/journal cannot be read/, false, { journal: dark }],
 ])('gdf ready for a cache prints %s', (words, isReady, there) => {
   const all = evaluateCacheReadiness(reading(there));
   const session = { config, flags: ' --sandbox', awsFlags: '' };
@@ -238,7 +240,7 @@ test.each([
   [{ passed: { ...passed, at: ago(100 * dayMs) } }, /^No restore test/],
   [{}, /^No restore test/],
 ])('gdf ready mentions a current test in the other Region when the home Region is untested: %j', (tests, words) => {
-  const state = reading(notes({ tests }), { backup: answered(manifest), ...notes({ tests: {} }) });
+  const state = reading(journal({ tests }), { backup: answered(manifest), ...journal({ tests: {} }) });
   const [atHome] = evaluateCacheReadiness({ ...state, cache: withSpare });
   expect(atHome?.findings.find(({ reason }) => reason === 'RestoreUntested')?.detail).toMatch(words);
 });
@@ -247,7 +249,7 @@ test.each([
   [{ passed }, /^Nothing to do/],
   [{}, /test a restore: \S*gdf restore catalog --test$/],
 ])("gdf status asks only for the recovery Region's restore test: %j", (tests, words) => {
-  const state = reading(notes({ tests }), { backup: answered(manifest), ...notes({ tests: {} }) });
+  const state = reading(journal({ tests }), { backup: answered(manifest), ...journal({ tests: {} }) });
   expect(todoOf({ ...state, cache: withSpare })).toMatch(words);
 });
 
@@ -302,23 +304,23 @@ test('after a restore, gdf ready evaluates the Region that clients left, and doe
 });
 
 test('until a cutover is verified, gdf ready suggests neither a test nor the deletion of the old cluster', () => {
-  const both = [
+  const clusters = [
     { region: home, id: 'catalog-use1', view: answered({ status: 'available' }) },
     { region: home, id: spare.id, view: answered(undefined) },
   ];
   const epoch = { counter: 9, region: away };
   const published = answered({ ...aDoubt.parameter, primaryRegion: away, epoch });
-  const here = { both, published: dark, backup: answered(manifest), ...notes({ tests: {} }) };
+  const here = { clusters, published: dark, backup: answered(manifest), ...journal({ tests: {} }) };
   const [atHome] = evaluateCacheReadiness({ ...reading({ published }, here), cache: withSpare });
   expect(atHome?.findings.at(-1)?.todo).toMatch(/^A test cannot start/);
 });
 
 test('gdf ready does not suggest a test while a cluster blocks it, even if a parameter cannot be read', () => {
-  const both = ['catalog-use1', spare.id].map((id) => ({
+  const clusters = ['catalog-use1', spare.id].map((id) => ({
     ...{ region: home, id },
     view: answered({ status: 'available' }),
   }));
-  const here = { both, backup: answered(manifest), ...notes({ tests: {} }) };
+  const here = { clusters, backup: answered(manifest), ...journal({ tests: {} }) };
   const [atHome] = evaluateCacheReadiness({ ...reading({ published: dark }, here), cache: withSpare });
   expect(atHome?.findings.map(({ todo }) => todo)).toEqual([
     expect.stringMatching(/^Do not change anything yet/),
@@ -344,7 +346,7 @@ test.each([
 });
 
 test('gdf ready fails while the Region that takes the backups cannot reach the recovery Region', () => {
-  const [found] = evaluateCacheReadiness(reading({}, notes({ differences: ['StandbyAway (us-west-2)'] })));
+  const [found] = evaluateCacheReadiness(reading({}, journal({ differences: ['StandbyAway (us-west-2)'] })));
   expect(found).toMatchObject({
     isReady: false,
     failure: expect.stringContaining('us-east-1 cannot reach this Region'),
@@ -373,8 +375,8 @@ const blockingCluster = { ...finding('RestoreWouldFail', 'cluster'), todo: 'dele
 const parts = {
   cluster: readOf(...[undefined, { status: 'available', backup: 'b' }, { status: 'deleting' }].map(answered)),
   published: readOf(answered(undefined), parameterOf(home), parameterOf(home), parameterOf(away)),
-  notes: readOf(
-    ...[{}, { outage }, { check: { ...check, findings: [blockingCluster] } }].map((more) => notes(more).notes),
+  journal: readOf(
+    ...[{}, { outage }, { check: { ...check, findings: [blockingCluster] } }].map((more) => journal(more).journal),
   ),
   watchAlarm: fc.constantFrom('OK', 'OK', 'OK', 'OK', 'ALARM', 'unread'),
 };
@@ -387,7 +389,7 @@ const factsOf = ({ regions }: CacheState) => {
   const other = own && regions.find((each) => each !== own);
   const isAllRead = !/"(dark|refused|unread)"/.test(JSON.stringify(regions));
   const isUp = valueOrUndefined(own?.cluster)?.status === 'available';
-  const isDown = (isUp ? [own] : regions).some((each) => valueOrUndefined(each?.notes)?.outage);
+  const isDown = (isUp ? [own] : regions).some((each) => valueOrUndefined(each?.journal)?.outage);
   // A denied read rules nothing out, because a run has its own role.
   const isOtherUp = other && other.cluster.outcome !== 'dark' && other.published.outcome !== 'dark';
   return {
@@ -432,7 +434,7 @@ test('if gdf cannot read anything about a cache, it suggests a longer timeout', 
 
 test('gdf ready reports a cache outage and refers to gdf status', () => {
   expect(formatOutageLines(reading(), '')).toEqual([]);
-  expect(textOf(formatOutageLines(reading({}, notes({ outage })), ' --sandbox'))).toMatch(
+  expect(textOf(formatOutageLines(reading({}, journal({ outage })), ' --sandbox'))).toMatch(
     /^catalog: Clients cannot write: writes to us-east-1 have been failing .*\n.*gdf status catalog --sandbox$/,
   );
 });
@@ -457,12 +459,12 @@ test("a cache's JSON does not claim that its clients can write, because `clients
 test('a cluster that clients have left is listed with its deletion, even if it blocks no restore and no test is due', () => {
   const left = answered({ status: 'available', backup: 'catalog-202611230800' });
   const [id, spareId] = [String(catalog.replicationGroups[away]), 'catalog-usw2-b'];
-  const both = [
+  const clusters = [
     { region: away, id, view: left },
     { region: away, id: spareId, view: answered(undefined) },
   ];
   const cache = { ...catalog, restore: { [away]: Object({ ...catalog.restore[away], spare: spareId }) } };
-  const state = { ...reading({ cluster: left, both }), cache };
+  const state = { ...reading({ cluster: left, clusters }), cache };
   const rows = evaluateCacheReadiness(state).map((readiness) =>
     buildCacheReadinessRow({ config, flags: '', awsFlags: '' }, { readiness, now }),
   );

@@ -268,7 +268,7 @@ test.each<[string, Responses, object, object[]]>([
   const backup = { ...manifest, dataFrom: new Date().toISOString(), settings: { userGroup: 'original' } };
   const reads = {
     published: answered(aDoubt.parameter),
-    notes: answered({ outage: undefined, tests: {}, check: undefined }),
+    journal: answered({ outage: undefined, tests: {}, check: undefined }),
   };
   const state: CacheState = {
     deployment: selected,

@@ -35,7 +35,7 @@ const minutesAgo = (minutes: number): number => now.getTime() - minutes * minute
 const [activeHost, oldHost] = ['master.catalog-use1.x.use1.cache.amazonaws.com', 'old.example.com'];
 const parameter = { ...aDoubt.parameter, epoch: { counter: 3, region: home }, primary: activeHost };
 const earlier = { ...parameter, epoch: { counter: 2, region: away }, primaryRegion: away, primary: 'other.host' };
-const notes = (id: string, keys: number | undefined, more: object = {}) =>
+const journal = (id: string, keys: number | undefined, more: object = {}) =>
   answered({
     outage: undefined,
     tests: {},
@@ -58,8 +58,14 @@ const aCandidate = ({ movedMs = hourMs, state, active, unused, view, usage, ...m
   const published = answered({ ...parameter, promotedAt: ago(movedMs) });
   const cluster = answered({ status: 'available', backup: manifest.backup, ...view } as ClusterView);
   const regions = [
-    { region: home, cluster: answered({ status: 'available' }), published, notes: notes(atHome.id, 100), ...active },
-    { region: away, cluster, published, notes: notes(abroad.id, 100), ...unused },
+    {
+      region: home,
+      cluster: answered({ status: 'available' }),
+      published,
+      journal: journal(atHome.id, 100),
+      ...active,
+    },
+    { region: away, cluster, published, journal: journal(abroad.id, 100), ...unused },
   ];
   const lastGoodBackup = { ...manifest, dataFrom: ago(movedMs) };
   const cache = { deployment: unnamedDeployment, name: 'catalog', cache: catalog, sourceDatastore: undefined };
@@ -91,7 +97,7 @@ const restoredAgo = (minutes: number) => {
     openedAt: ago(minutes * minuteMs),
   };
   const clusters = new Map([[abroad.id, { shards: [], restored }]]);
-  return { unpublishedSince: minutesAgo(minutes), unused: { notes: notes(abroad.id, undefined, { clusters }) } };
+  return { unpublishedSince: minutesAgo(minutes), unused: { journal: journal(abroad.id, undefined, { clusters }) } };
 };
 const prepared = restoredAgo(10);
 const outage = { since: ago(minuteMs), told: [], revision: 1 };
@@ -100,11 +106,11 @@ const service = (state: string) => ({
 });
 const pointingTo = (primary: string) => ({ published: answered({ ...parameter, primary }) });
 const nowhere = { published: answered(undefined) };
-const emptied = { active: { notes: notes(atHome.id, 0) } };
+const emptied = { active: { journal: journal(atHome.id, 0) } };
 const otherFile = { deployments: [{ region: home, result: answered({ isOther: true }) }] };
 const suspect = { state: { suspectReason: 'it is small' } };
 const keysLost = {
-  active: { notes: notes(atHome.id, 100, { losses: [{ since: ago(2000), at: ago(1000), isFlush: false }] }) },
+  active: { journal: journal(atHome.id, 100, { losses: [{ since: ago(2000), at: ago(1000), isFlush: false }] }) },
 };
 const writtenLate = { usage: { unwrittenSince: minutesAgo(44) } };
 const moreKeys = { keys: 201 };
@@ -118,7 +124,7 @@ test.each<[string, string, Changes]>([
   ['it is being deleted', 'deleting', { view: { status: 'deleting' } }],
   ['it cannot be described', 'skip Unreadable', { unused: { cluster: denied } }],
   ['a parameter cannot be read', 'skip Unreadable', { unused: { published: denied } }],
-  ['a journal cannot be read', 'skip Unreadable', { active: { notes: denied } }],
+  ['a journal cannot be read', 'skip Unreadable', { active: { journal: denied } }],
   ['the DNS record cannot be read', 'skip Unreadable', { dns: denied }],
   [
     'the runs cannot be listed',
@@ -145,7 +151,7 @@ test.each<[string, string, Changes]>([
   ['a service is stuck', 'skip OldTasks', { ...justMoved, state: service('stuck') }],
   ['the state of a service is unknown', 'skip OldTasks', { state: service('unknown') }],
   ['a service has restarted', 'delete', { state: service('follows') }],
-  ['the active cluster is down', 'skip NotWritable', { ...justMoved, active: { notes: notes('', 0, { outage }) } }],
+  ['the active cluster is down', 'skip NotWritable', { ...justMoved, active: { journal: journal('', 0, { outage }) } }],
   ['the active cluster is not monitored', 'skip NotWritable', { active: { watchAlarm: 'ALARM' } }],
   ['the last backup is of the old cluster', 'skip NoBackup', { state: { lastGoodBackup: manifest } }],
   ['the first backup is still running', 'wait NoBackup', { ...justMoved, state: { lastGoodBackup: manifest } }],
@@ -202,7 +208,7 @@ test.each<[string, string, string, Changes]>([
     'an hourly job may still write to it',
     'skip OldClusterInUse',
     'delete',
-    { unused: { notes: notes(abroad.id, 200, { differences: [`OldClusterInUse (${abroad.id})`] }) } },
+    { unused: { journal: journal(abroad.id, 200, { differences: [`OldClusterInUse (${abroad.id})`] }) } },
   ],
   ['it has the only key', 'skip MoreKeys', 'delete', { ...emptied, usage: { keys: 1 } }],
   ['it has far more keys', 'skip MoreKeys', 'delete', { usage: moreKeys }],

@@ -36,7 +36,7 @@ const check = { checkedAt: backups.ago(5 * minuteMs), settings: 's', findings: [
 const aCache = (name: string): CacheState => {
   const both = {
     published: answered(backups.aDoubt.parameter),
-    notes: answered({ outage: undefined, tests: {}, check }),
+    journal: answered({ outage: undefined, tests: {}, check }),
   };
   return {
     ...{ name, services, deployment: unnamedDeployment, cache: withServices(backups.catalog), now: backups.now },
@@ -57,7 +57,7 @@ const inRegion =
       old.region === region ? { ...old, ...(typeof change === 'function' ? change(old) : change) } : old,
     ),
   });
-const stored = (region: string, read: 'notes' | 'state', change: object): Change =>
+const stored = (region: string, read: 'journal' | 'state', change: object): Change =>
   inRegion(region, (old) => ({ [read]: answered({ ...Object(old)[read].value, ...change }) }));
 const service =
   (region: string, change: object): Change =>
@@ -69,7 +69,7 @@ const paged = (region: string, reason: string): Change =>
     ],
   });
 const eastIsLost: Change[] = [
-  inRegion(east, { group: dark, cluster: dark, published: dark, notes: dark, state: dark, incident: dark }),
+  inRegion(east, { group: dark, cluster: dark, published: dark, journal: dark, state: dark, incident: dark }),
   service(east, { state: 'unknown', isSilent: true }),
 ];
 
@@ -114,17 +114,17 @@ const datastoreFaults: readonly Fault[] = [
   ...serviceFaults,
 ];
 const cacheFaults: readonly Fault[] = [
-  [stored(east, 'notes', { losses: [{ since: backups.ago(0), at: backups.ago(0) }] }), /Keys were lost/],
+  [stored(east, 'journal', { losses: [{ since: backups.ago(0), at: backups.ago(0) }] }), /Keys were lost/],
   [() => ({ suspectReason: 'it is small' }), /backup is suspect: it is small/],
   [inRegion(west, { backup: answered(undefined) }), / none +(never|failed)/, /no good backup/],
   [
-    stored(west, 'notes', { tests: { failed: { at: backups.ago(hourMs), reason: 'Failed', detail: 'why' } } }),
+    stored(west, 'journal', { tests: { failed: { at: backups.ago(hourMs), reason: 'Failed', detail: 'why' } } }),
     /failed 60 min ago/,
     /test failed/,
   ],
   [inRegion(west, { cluster: answered({ status: 'available' }) }), /blocks a restore/],
   [inRegion(west, { watchAlarm: 'ALARM' }), /caches-unwatched/],
-  [stored(west, 'notes', { differences: ['RecordNotChanged'] }), /RecordNotChanged/],
+  [stored(west, 'journal', { differences: ['RecordNotChanged'] }), /RecordNotChanged/],
   ...serviceFaults,
 ];
 

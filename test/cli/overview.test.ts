@@ -34,7 +34,7 @@ const downCache = (name: string, more: object = {}): CacheState => {
   const outage = { since: backups.ago(hourMs), told: [], revision: 1, ...more };
   const both = {
     published: answered(backups.aDoubt.parameter),
-    notes: answered({ outage, tests: {}, check: undefined }),
+    journal: answered({ outage, tests: {}, check: undefined }),
   };
   const regions = [
     { region: east, cluster: answered({ status: 'available' }), ...both },
@@ -105,11 +105,11 @@ test.each([
   ['defers a failback while another cache is being restored', backups.aRun, 0],
 ])('gdf %s', (_, run, count) => {
   const published = answered({ ...backups.aDoubt.parameter, primaryRegion: west, epoch: { counter: 2, region: west } });
-  const notes = answered({ outage: undefined, tests: {}, check: undefined });
+  const journal = answered({ outage: undefined, tests: {}, check: undefined });
   const restored = {
     ...downCache('a'),
     cache: { ...backups.catalog, network: {} },
-    regions: [east, west].map((region) => ({ region, published, notes, cluster: answered({ status: 'available' }) })),
+    regions: [east, west].map((region) => ({ region, published, journal, cluster: answered({ status: 'available' }) })),
   };
   const text = textOf(overviewOf({ caches: [restored, { ...downCache('b'), run }] }));
   expect(text.match(/^A failback of a needs restore settings/gm) ?? []).toHaveLength(count);

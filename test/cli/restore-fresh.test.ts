@@ -35,8 +35,8 @@ const reading = (
   stopped: undefined,
   now,
   regions: [
-    { region: home, cluster: answered(source), published: answered(aDoubt.parameter), notes: denied },
-    { region: away, cluster: answered(target), published: answered(parameterThere), notes: denied },
+    { region: home, cluster: answered(source), published: answered(aDoubt.parameter), journal: denied },
+    { region: away, cluster: answered(target), published: answered(parameterThere), journal: denied },
   ],
 });
 const offersDeletion = (ending: unknown): boolean =>

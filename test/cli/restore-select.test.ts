@@ -12,9 +12,9 @@ const restored = (ms: number, unread: readonly string[] = []): CacheState => {
   const read = {
     cluster: answered({ status: 'available', backup: 'b' }),
     published: answered({ ...aDoubt.parameter, primaryRegion: away, epoch, promotedAt: ago(ms) }),
-    notes: answered({ outage: undefined, tests: {}, check: undefined }),
+    journal: answered({ outage: undefined, tests: {}, check: undefined }),
   };
-  const refused = { cluster: denied, published: denied, notes: denied };
+  const refused = { cluster: denied, published: denied, journal: denied };
   const regions = [home, away].map((region) => ({ region, ...(unread.includes(region) ? refused : read) }));
   return { deployment, name: 'catalog', cache: catalog, sourceDatastore: undefined, regions, stopped: undefined, now };
 };

@@ -63,8 +63,8 @@ export const describeCacheClients = (cacheState: CacheState): Pick<Availability,
 };
 
 /** Whether the outage is known from test writes. Otherwise, the other Region has only found this one unreachable. */
-const hasFailedWrites = (outage: Outage, { notes, cluster }: CacheRegion): boolean =>
-  notes.outcome === 'answered' || (cluster.outcome === 'answered' && !isRegionOutage(outage));
+const hasFailedWrites = (outage: Outage, { journal, cluster }: CacheRegion): boolean =>
+  journal.outcome === 'answered' || (cluster.outcome === 'answered' && !isRegionOutage(outage));
 
 const evaluateOutage = (outage: Outage, activeRegion: CacheRegion): Availability => {
   const [{ cause, timeout, since, downSince = since }, { region }] = [outage, activeRegion];
@@ -129,7 +129,7 @@ const evaluateWithoutOutage = (
 /** One cache's failing check triggers the alarm for all of them, so another cache's outage record may be current. */
 const describeUnmonitored = (activeRegion: CacheRegion): string => {
   const alarm = `the caches-unwatched alarm is not OK in ${activeRegion.region}`;
-  const outage = valueOrUndefined(activeRegion.notes)?.outage;
+  const outage = valueOrUndefined(activeRegion.journal)?.outage;
   return outage && isOngoing(outage)
     ? `${alarm}. At the last recorded check, ${evaluateOutage(outage, activeRegion).detail}`
     : alarm;
@@ -147,7 +147,7 @@ const buildUnavailableGroup = (name: Region, errorSuffix: string): ClientGroup =
 });
 
 const appearsHealthy = (region: CacheRegion): boolean =>
-  region.notes.outcome === 'answered' && isAvailable(region) && !rejectsHealthChecks(region);
+  region.journal.outcome === 'answered' && isAvailable(region) && !rejectsHealthChecks(region);
 
 export const rejectsHealthChecks = (region: CacheRegion): boolean =>
   listCacheDifferences([region]).includes('PrimaryOutOfReach');
@@ -209,10 +209,10 @@ export const findCacheOutage = ({ regions, now }: Pick<CacheState, 'regions' | '
   if (!activeRegion || listCacheDifferences([activeRegion]).includes('Unconfirmed')) return undefined;
   // The other Region may have recorded only that this Region is unreachable, which may be a network partition.
   const isResponding =
-    activeRegion.notes.outcome === 'answered' || isUsableStatus(valueOrUndefined(activeRegion.cluster)?.status);
+    activeRegion.journal.outcome === 'answered' || isUsableStatus(valueOrUndefined(activeRegion.cluster)?.status);
   return (isResponding ? [activeRegion] : regions)
     .filter((regionState) => !isCacheUnmonitored(regionState, now))
-    .flatMap(({ notes }) => valueOrUndefined(notes)?.outage ?? [])
+    .flatMap(({ journal }) => valueOrUndefined(journal)?.outage ?? [])
     .find(isOngoing);
 };
 
@@ -225,13 +225,13 @@ export const findOpenKeyLoss = (cacheState: CacheState): KeyLoss | undefined => 
   if (!lastGoodBackup) return undefined;
   const losses = regions
     .filter(({ region }) => sourceDatastore !== undefined || region === findActiveRegionName(regions))
-    .flatMap(({ notes }) => valueOrUndefined(notes)?.losses ?? []);
+    .flatMap(({ journal }) => valueOrUndefined(journal)?.losses ?? []);
   return findUnresolvedLoss(losses, { cache, lastGood: lastGoodBackup });
 };
 
 /** Lists the differences that `WatchCaches` has detected in these Regions. Pure. */
 export const listCacheDifferences = (regions: readonly CacheRegion[]): readonly string[] => [
-  ...new Set(regions.flatMap(({ notes }) => valueOrUndefined(notes)?.differences ?? [])),
+  ...new Set(regions.flatMap(({ journal }) => valueOrUndefined(journal)?.differences ?? [])),
 ];
 
 /** Used for the exit status. The clients of a datastore's copy are counted with that datastore. */

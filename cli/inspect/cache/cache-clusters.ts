@@ -20,7 +20,7 @@ export const findCurrentCluster = ({ cache, regions }: ClusterLookup): Cluster |
 /** Lists every cluster ID of the cache with its ElastiCache description. */
 export const listObservedClusters = ({ cache, regions }: ClusterLookup): readonly DescribedCluster[] =>
   regions.flatMap(
-    ({ region, cluster, both: clusterPair }) => clusterPair ?? [{ ...getFirstCluster(cache, region), view: cluster }],
+    ({ region, cluster, clusters }) => clusters ?? [{ ...getFirstCluster(cache, region), view: cluster }],
   );
 
 /** Undefined if the cluster could not be read or does not exist. */
@@ -28,4 +28,4 @@ export const findClusterView = (cacheState: ClusterLookup, cluster: Cluster): Cl
   valueOrUndefined(listObservedClusters(cacheState).find((candidate) => isSameCluster(candidate, cluster))?.view);
 
 export const findClusterRecord = ({ regions }: ClusterLookup, { region, id }: Cluster): ClusterRecord | undefined =>
-  valueOrUndefined(regions.find((each) => each.region === region)?.notes)?.clusters?.get(id);
+  valueOrUndefined(regions.find((each) => each.region === region)?.journal)?.clusters?.get(id);

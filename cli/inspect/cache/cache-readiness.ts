@@ -84,12 +84,12 @@ export const evaluateCacheReadiness = (cacheState: CacheState): readonly CacheRe
 };
 
 const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadiness => {
-  const { region, notes, backup, cluster } = source;
+  const { region, journal, backup, cluster } = source;
   const { deployment, name, cache, isUnproven, now } = cacheState;
   const activeCluster = findCurrentCluster(cacheState);
   // With a spare, the clients' Region is the first choice for a restore.
   const isInUse = region === activeCluster?.region && getSpareId(cache, region) === undefined;
-  const { check, tests } = { ...valueOrUndefined(notes) };
+  const { check, tests } = { ...valueOrUndefined(journal) };
   const recordedFindings = (check?.findings ?? []).filter((item) => {
     if (item.subject === 'backup') return backup?.outcome !== 'answered';
     if (recoveryRegionSubjects.includes(item.subject))
@@ -151,7 +151,7 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
     isBlocking: isBlocking(item),
   }));
   const findings = [...listOldClusterFindings(cacheState, region), ...restoreFindings];
-  const stackFailure = isStackMissing(source.notes) ? 'the stack is not deployed' : undefined;
+  const stackFailure = isStackMissing(source.journal) ? 'the stack is not deployed' : undefined;
   const readFailure = stackFailure ? undefined : findReadFailure(source);
   const failure =
     stackFailure ??
@@ -177,8 +177,8 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
 
 /** By default, a test runs in the recovery Region, so the home Region stays untested after it has passed. */
 const withOtherRegionsTest = (finding: RestoreFinding, cacheState: CacheState): RestoreFinding => {
-  const tested = cacheState.regions.find(({ region, notes }) => {
-    const { tests, check } = { ...valueOrUndefined(notes) };
+  const tested = cacheState.regions.find(({ region, journal }) => {
+    const { tests, check } = { ...valueOrUndefined(journal) };
     return tests && listRestoreTestFindings(tests, { ...cacheState, region, settings: check?.settings }).length === 0;
   });
   return tested && finding.reason === 'RestoreUntested'
@@ -186,12 +186,12 @@ const withOtherRegionsTest = (finding: RestoreFinding, cacheState: CacheState): 
     : finding;
 };
 
-const findReadFailure = ({ notes, published, cluster, backup }: CacheRegion): string | undefined => {
+const findReadFailure = ({ journal, published, cluster, backup }: CacheRegion): string | undefined => {
   // If the cluster or the backups cannot be read, the last check is used instead.
   const requiredReads = {
-    journal: notes,
+    journal,
     parameter: published,
-    ...(!valueOrUndefined(notes)?.check && { cluster, backups: backup }),
+    ...(!valueOrUndefined(journal)?.check && { cluster, backups: backup }),
   };
   return Object.entries(requiredReads).flatMap(([label, result]) =>
     result && result.outcome !== 'answered' ? `the ${label} cannot be read: ${result.detail}` : [],
@@ -224,8 +224,8 @@ const findStaleCheck = (checkedAt: string | undefined, now: Date): string | unde
 /** The active Region creates the backups, so it can detect whether the other Region is reachable. */
 const findLinkFailure = (region: Region, { regions }: CacheState): string | undefined => {
   const standbyAwayName = getAlertName({ reason: 'StandbyAway', of: region });
-  const reportingRegion = regions.find(({ notes }) =>
-    valueOrUndefined(notes)?.differences?.includes(standbyAwayName),
+  const reportingRegion = regions.find(({ journal }) =>
+    valueOrUndefined(journal)?.differences?.includes(standbyAwayName),
   )?.region;
   return reportingRegion && `${reportingRegion} cannot reach this Region (StandbyAway), so new backups may not arrive`;
 };
@@ -242,7 +242,7 @@ const findMonitoringFailure = (source: CacheRegion, { sourceDatastore, now }: Ca
 
 /** Finds changes to the cache since its latest backup that a restore would not reproduce. */
 const listChangeFindings = (
-  { region, backup, notes }: CacheRegion,
+  { region, backup, journal }: CacheRegion,
   cacheState: CacheState,
 ): readonly RestoreFinding[] => {
   const { cache, deployment, name } = cacheState;
@@ -250,7 +250,7 @@ const listChangeFindings = (
   // No setting depends on the bucket.
   const createRequest = manifest && buildCreateRequest({ manifest, bucket: '' }, { cache, region });
   if (!manifest || !createRequest) return [];
-  const currentState = { ...getStateSinceBackup(manifest.dataFrom, valueOrUndefined(notes)?.check) };
+  const currentState = { ...getStateSinceBackup(manifest.dataFrom, valueOrUndefined(journal)?.check) };
   const action = print(deployment, advice`Create a new backup: ${gdfCommand('backup', name)}`);
   const changeFindings = listChangeWarnings(createRequest, { present: currentState, manifest }).filter(
     ({ subject }) => subject !== 'nodeType',

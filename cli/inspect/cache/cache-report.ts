@@ -74,7 +74,7 @@ const lacksBackup = ({ backup }: CacheRegion): boolean => backup?.outcome === 'a
 
 /** Covers the cells that the detailed view highlights, and the problems whose step can wait. */
 const listRegionNotes = (source: CacheRegion, { regions, now }: CacheState): readonly Note[] => {
-  const { region, backup, notes: records, both = [] } = source;
+  const { region, backup, journal: records, clusters = [] } = source;
   const standbyAway = getAlertName({ reason: 'StandbyAway', of: region });
   const unwatched = `caches-unwatched in ${region}`;
   const notes: readonly (Note | false)[] = [
@@ -97,7 +97,7 @@ const listRegionNotes = (source: CacheRegion, { regions, now }: CacheState): rea
       ...toWarningNote(`The parameter in ${region} is not valid.`),
       causes: [toGroupCode({ kind: 'parameter', name: region })],
     },
-    (listUnreadableRegions([source]).length > 0 || both.some(({ view }) => view.outcome !== 'answered')) &&
+    (listUnreadableRegions([source]).length > 0 || clusters.some(({ view }) => view.outcome !== 'answered')) &&
       buildUnreadNote(region, listCacheReads(source)),
   ];
   return notes.flatMap((note) => note || []);

@@ -31,7 +31,7 @@ export const toSituation = (cacheState: CacheState): Situation => {
   } = cacheState;
   const [parameter, observed] = [findActiveParameter(regions), evaluateActiveCluster(cacheState)];
   const { condition = 'unknown', refusal } = { ...observed };
-  const tests = regions.flatMap(({ notes }) => valueOrUndefined(notes)?.tests ?? []);
+  const tests = regions.flatMap(({ journal }) => valueOrUndefined(journal)?.tests ?? []);
   return buildSituation({
     ...{ config, name, cache, sourceDatastore, run, stopped, isUnproven, blockedCompanions, now },
     active:
@@ -39,11 +39,11 @@ export const toSituation = (cacheState: CacheState): Situation => {
       toActiveCluster(cache, parameter, { condition, refusal, hasStrandedClients: !isCacheWritable(cacheState) }),
     clusters: regions.flatMap((region) => listClusterFacts(cacheState, region)),
     published: new Map(regions.map(({ region, published }) => [region, published])),
-    regions: regions.map(({ region, backups, notes }) => ({
+    regions: regions.map(({ region, backups, journal }) => ({
       region,
       backups: toKnown(backups),
-      findings: mapKnown(toKnown(notes), ({ check }) => listPersistentBlockers(check)),
-      seesOutage: valueOrUndefined(notes)?.outage !== undefined,
+      findings: mapKnown(toKnown(journal), ({ check }) => listPersistentBlockers(check)),
+      seesOutage: valueOrUndefined(journal)?.outage !== undefined,
     })),
     isTestInconclusive: tests.some(({ passed, failed }) => passed && !failed),
     mayHaveLostKeys: mayHaveLostKeys(cacheState),
@@ -63,7 +63,7 @@ const listClusterFacts = (cacheState: CacheState, source: CacheRegion): readonly
     const contents = record && !isActive ? toRecordedContents(cluster, record, now) : undefined;
     return { ...cluster, view: toKnown(view), history: record && toClusterHistory(record), contents };
   });
-  return markUnreported(cache, clusters, valueOrUndefined(source.notes)?.spares);
+  return markUnreported(cache, clusters, valueOrUndefined(source.journal)?.spares);
 };
 
 /** Returns the ID that a request must specify, which it needs only if a run could use either of two. Pure. */

@@ -52,11 +52,11 @@ export const isCacheHealthy = (cacheState: CacheState): boolean =>
   !hasOverdueWrites(cacheState);
 
 const toRow = (source: CacheRegion, { cache, now }: CacheState): readonly Piece[] => {
-  const { region, cluster, both: clusterPair, published, notes, backup } = source;
+  const { region, cluster, clusters, published, journal, backup } = source;
   if (isRegionUnreachable(source)) return [region, { text: 'not responding', style: 'bad' }];
   const commonCells: readonly Piece[] = [
     region,
-    clusterPair ? formatClusterPairCell(clusterPair) : formatCell(cluster, (found) => found?.status ?? 'none'),
+    clusters ? formatClusterPairCell(clusters) : formatCell(cluster, (found) => found?.status ?? 'none'),
     isParameterEdited(source)
       ? { text: 'not valid', style: 'bad' }
       : formatCell(published, (parameter) =>
@@ -71,7 +71,7 @@ const toRow = (source: CacheRegion, { cache, now }: CacheState): readonly Piece[
     formatCell(backup, (found) =>
       found ? `${formatDuration(now.getTime() - Date.parse(found.dataFrom))} old` : { text: 'none', style: 'bad' },
     ),
-    formatCell(notes, ({ tests: { passed, failed } }) => {
+    formatCell(journal, ({ tests: { passed, failed } }) => {
       const pass = passed && describePassedTest(passed, now);
       if (failed)
         return {
@@ -83,9 +83,9 @@ const toRow = (source: CacheRegion, { cache, now }: CacheState): readonly Piece[
   ];
 };
 
-const formatClusterPairCell = (clusterPair: readonly DescribedCluster[]): Piece => {
-  if (clusterPair.some(({ view }) => view.outcome !== 'answered')) return { text: 'not read', style: 'warn' };
-  const existingClusters = clusterPair.filter(({ view }) => valueOrUndefined(view));
+const formatClusterPairCell = (clusters: readonly DescribedCluster[]): Piece => {
+  if (clusters.some(({ view }) => view.outcome !== 'answered')) return { text: 'not read', style: 'warn' };
+  const existingClusters = clusters.filter(({ view }) => valueOrUndefined(view));
   return existingClusters.map(({ id, view }) => `${id} ${valueOrUndefined(view)?.status}`).join(', ') || 'none';
 };
 
@@ -114,15 +114,18 @@ export const toCacheStatusJson = (cacheState: CacheState) => ({
   runningRestore: cacheState.run,
   canAllWrite: isCacheHealthy(cacheState),
   services: toServicesJson(cacheState.services),
-  regions: cacheState.regions.map(({ region, cluster, both: clusterPair, published, notes, backup }) => ({
+  regions: cacheState.regions.map(({ region, cluster, clusters, published, journal, backup }) => ({
     region,
     ...(cluster.outcome !== 'answered' && { failure: { outcome: cluster.outcome, detail: cluster.detail } }),
     status: valueOrUndefined(cluster)?.status,
-    clusters: clusterPair?.map(({ id, view }) => ({ id, status: valueOrUndefined(view)?.status })),
+    clusters: clusters?.map(({ id, view }) => ({ id, status: valueOrUndefined(view)?.status })),
     published: valueOrUndefined(published),
-    outage: valueOrUndefined(notes)?.outage,
+    outage: valueOrUndefined(journal)?.outage,
     ...toPagerJson(region, cacheState.pagerFailures),
-    ...(backup && { newestBackup: toBackupJson(backup, cacheState.now), restoreTests: valueOrUndefined(notes)?.tests }),
+    ...(backup && {
+      newestBackup: toBackupJson(backup, cacheState.now),
+      restoreTests: valueOrUndefined(journal)?.tests,
+    }),
   })),
 });
 

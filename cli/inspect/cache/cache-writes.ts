@@ -69,7 +69,7 @@ const readUsage = async (session: Session, cacheState: CacheState, { region, id 
   };
   const read = async (): Promise<OldCluster> => {
     const member = await getAdapter(session, singleAttemptTopology, region).readMember(region, id);
-    const alerts = valueOrUndefined(cacheState.regions.find((each) => each.region === region)?.notes)?.alerts;
+    const alerts = valueOrUndefined(cacheState.regions.find((each) => each.region === region)?.journal)?.alerts;
     const services = cacheState.serviceListings ?? [];
     return readOldCluster(ports, { ...cacheState, services, alerts }, { region, id, member });
   };

@@ -93,9 +93,9 @@ export interface CacheRegion {
   /** With a spare, this is the active cluster, or otherwise a free ID if there is one. */
   readonly cluster: CallResult<ClusterView | undefined>;
   /** Both clusters, if the Region has a spare. */
-  readonly both?: readonly DescribedCluster[];
+  readonly clusters?: readonly DescribedCluster[];
   readonly published: PublishedResult;
-  readonly notes: CallResult<JournalRecords>;
+  readonly journal: CallResult<JournalRecords>;
   /** The state of the `caches-unwatched` alarm, if it exists. */
   readonly watchAlarm?: AlarmView['state'] | 'unread' | undefined;
   /** The latest complete backup. Absent if the Region is not configured for restores. */
@@ -163,7 +163,7 @@ export const readCache = async (
   const readRegion = async (region: Region) => {
     const [{ settings }, storage] = [session.world(region), { objects: getAdapter(session, objects, region) }];
     const read = <T>(call: () => Promise<T>) => callWithTimeout(session, region, call);
-    const [observedClusters, published, notes, alarms, backups, unprovenResult] = await Promise.all([
+    const [observedClusters, published, journal, alarms, backups, unprovenResult] = await Promise.all([
       Promise.all(
         listClusterIdsInRegion(cache, region).map(async (id) => ({
           region,
@@ -182,7 +182,7 @@ export const readCache = async (
       region,
       seen: observedClusters,
       published,
-      notes,
+      journal,
       backups,
       watchAlarm,
       isProven: valueOrUndefined(unprovenResult) === false,
@@ -206,7 +206,7 @@ export const readCache = async (
   const findLastGood = (backups: readonly StoredBackup[]) =>
     findLatestGoodBackup(markAbandonedClusterBackups(backups, activeEndpoint))?.manifest;
   const allBackups = read.flatMap(({ backups }) => valueOrUndefined(backups) ?? []);
-  const regions = read.map(({ backups, seen: observedClusters, notes, isProven: _, ...regionState }): CacheRegion => {
+  const regions = read.map(({ backups, seen: observedClusters, journal, isProven: _, ...regionState }): CacheRegion => {
     const { id, view } =
       observedClusters.find((candidate) =>
         isSameCluster(activeEndpoint && getPublishedCluster(cache, activeEndpoint), candidate),
@@ -218,11 +218,11 @@ export const readCache = async (
         backups.outcome === 'answered'
           ? { ...backups, value: markAbandonedClusterBackups(backups.value, activeEndpoint) }
           : backups,
-      ...(observedClusters.length > 1 && { both: observedClusters }),
-      notes:
-        notes.outcome === 'answered'
-          ? { ...notes, value: { ...notes.value, losses: notes.value.losses.get(id) ?? [] } }
-          : notes,
+      ...(observedClusters.length > 1 && { clusters: observedClusters }),
+      journal:
+        journal.outcome === 'answered'
+          ? { ...journal, value: { ...journal.value, losses: journal.value.losses.get(id) ?? [] } }
+          : journal,
       ...(cache.restore[regionState.region] && {
         backup: backups.outcome === 'answered' ? { ...backups, value: findLastGood(backups.value) } : backups,
       }),
@@ -269,10 +269,10 @@ export const findActiveParameter = (
 export const findActiveRegionName = (regions: readonly Pick<CacheRegion, 'published'>[]): Region | undefined =>
   findActiveParameter(regions)?.primaryRegion;
 
-export const listCacheReads = ({ cluster, published, notes, backup }: CacheRegion) => [
+export const listCacheReads = ({ cluster, published, journal, backup }: CacheRegion) => [
   cluster,
   published,
-  notes,
+  journal,
   backup,
 ];
 
@@ -285,8 +285,8 @@ export const listUnreadableRegions = (regions: readonly CacheRegion[]): readonly
   );
 
 /** Whether a Region's parameter contains invalid text or a host outside ElastiCache. Pure. */
-export const isParameterEdited = ({ published, notes }: CacheRegion): boolean => {
-  const [parameter, confirmedEndpoint] = [valueOrUndefined(published), valueOrUndefined(notes)?.confirmed];
+export const isParameterEdited = ({ published, journal }: CacheRegion): boolean => {
+  const [parameter, confirmedEndpoint] = [valueOrUndefined(published), valueOrUndefined(journal)?.confirmed];
   if (parameter) return hasForeignHost(parameter, confirmedEndpoint && getTargetHost(confirmedEndpoint));
   // The functions cannot repair a SecureString, so the operator must not be told to wait for a repair.
   return isInvalidParameter(published) && !isEncrypted(published);

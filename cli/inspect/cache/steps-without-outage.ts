@@ -69,7 +69,7 @@ const listActiveClusterSteps = (cacheState: CacheState, flags: string): readonly
 
 /** The step after a failed read. A longer timeout does not help against a denial or a missing stack. */
 const buildRetryStep = ({ name, regions }: CacheState, flags: string): NextStep => {
-  const undeployed = regions.flatMap(({ region, notes }) => (isStackMissing(notes) ? region : []));
+  const undeployed = regions.flatMap(({ region, journal }) => (isStackMissing(journal) ? region : []));
   if (undeployed.length > 0)
     return {
       action: 'deploy',

@@ -161,7 +161,7 @@ const formatRestoreCell = (entries: ReturnType<typeof evaluateCacheReadiness>): 
 };
 
 const formatTestCell = (cacheState: CacheState): Piece => {
-  const tests = valueOrUndefined(findRestoreTargetRegion(cacheState)?.notes)?.tests;
+  const tests = valueOrUndefined(findRestoreTargetRegion(cacheState)?.journal)?.tests;
   if (!tests) return warning('unknown');
   if (tests.failed) return danger('failed');
   if (!tests.passed) return 'never';

@@ -76,7 +76,7 @@ const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
 };
 
 const isOutageRecordedAnywhere = ({ regions }: CacheState): boolean =>
-  regions.flatMap(({ notes }) => valueOrUndefined(notes)?.outage ?? []).some(isOngoing);
+  regions.flatMap(({ journal }) => valueOrUndefined(journal)?.outage ?? []).some(isOngoing);
 
 /**
  * If a Region's checks are failing, its outage record may be stale. It is trusted here because gdf cannot reach the

@@ -321,11 +321,11 @@ const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
   return {
     region,
     cluster: (both.find((each) => isSameCluster(inUse, each)) ?? (both[0] as (typeof both)[0])).view,
-    ...(both.length > 1 && { both }),
+    ...(both.length > 1 && { clusters: both }),
     // `WatchCaches` fails while the local cluster rejects its credentials.
     watchAlarm: world.fault === 'WRONGPASS' && region === inUse.region && answers(world, region) ? 'ALARM' : 'OK',
     published: await readRegionParameter(portsIn(stage, region), { region, name }),
-    notes: read({
+    journal: read({
       outage: (await journal.readIncident(name)).outage,
       tests: { passed },
       check: await readLastCheck(journal, name),

@@ -21,8 +21,8 @@ export const checkRestoreTests = (context: CheckContext, caches: readonly CacheS
 const evaluateCache = (context: CheckContext, state: CacheState): readonly Finding[] => {
   const { name: subject, cache, regions, isUnproven } = state;
   const region = getRecoveryRegion(cache);
-  const { notes, backup } = { ...regions.find((entry) => entry.region === region) };
-  const records = valueOrUndefined(notes);
+  const { journal, backup } = { ...regions.find((entry) => entry.region === region) };
+  const records = valueOrUndefined(journal);
   const unread = listCacheReadFindings(context, state);
   if (!records || unread.length > 0) return unread;
   const [problem] = listRestoreTestFindings(records.tests, { ...state, region, settings: records.check?.settings });
