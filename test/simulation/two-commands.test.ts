@@ -31,12 +31,13 @@ test('a rollback is brief, status offers its cutover, and history and the report
     expect(status).toMatchObject(saying(0, /catalog-use1-b .* is waiting for a cutover/));
     expect(status.text).toMatch(/If you do not need it, .*gdf cleanup catalog-use1-b --dry-run/);
     expect((await gdf('gdf ready')).text).toContain('is waiting for a cutover');
-    expect(await gdf(cutoverIn(status))).toMatchObject({ status: 0 });
+    // gdf has not counted the cluster's keys, so it offers the dry run, which gives the cutover.
+    expect(await gdf(cutoverIn(await gdf(cutoverIn(status))))).toMatchObject({ status: 0 });
     expect((await gdf('gdf status catalog')).text).not.toContain('waiting for a cutover');
 
     expect((await gdf('gdf history')).text.match(/(?<= restore {2})\w+/g)).toEqual(['restored']);
     const runs: { outcome: string }[] = JSON.parse((await gdf('gdf history --json')).result);
-    expect(runs.map(({ outcome }) => outcome)).toEqual(['published', 'planned', 'held', 'planned']);
+    expect(runs.map(({ outcome }) => outcome)).toEqual(['published', 'planned', 'planned', 'held', 'planned']);
     expect(runs[0]).not.toHaveProperty('report');
     const { verdict, figures, loss, happenings } = await readReport(gdf);
     expect(happenings.map(({ what }) => what).join()).toMatch(/The parameter in us-east-1 points to \S*catalog-use1-b/);
