@@ -78,6 +78,7 @@ export const rarePages: readonly Page[] = [
   }),
   cacheDown({ unused: { status: 'available' }, countedCluster: holding(0) }),
   cacheDown({ unused: { status: 'create-failed', backup: 'b' } }),
+  cacheDown({ unused: { status: 'available' } }),
   restore('planned', { obstacles: [finding.detail], findings: [finding] }),
   restore('failed', { reason: 'RestoreFailed: catalog-usw2 is create-failed' }),
   restore('planned', { obstacles: [fewKeys], needsAccept: true }),
