@@ -263,6 +263,7 @@ const checkTest = (situation: Situation, region: Region): Obstacles => [
     (situation.active.condition !== 'served' || getRegionFacts(situation, region).seesOutage) && {
       code: 'NotWritable',
     },
+  getRegionFacts(situation, region).parameter === 'failed' && { code: 'Unreadable', region, fact: 'parameter' },
 ];
 
 /** The AWS CLI checks nothing, so whatever could lead clients to the cluster rules its deletion out. */

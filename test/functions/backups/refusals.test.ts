@@ -114,6 +114,11 @@ test.each<[code: string, operation: Operation, facts: Facts]>([
   ['NotWritable', cleanUp, { ...left, active: { ...atHome, condition: 'dead' } }],
   ['SuspectBackup', cleanUp, { ...left, mayHaveLostKeys: true }],
   ['InUse', { kind: 'delete', cluster: atHome }, {}],
+  [
+    'Unreadable',
+    { kind: 'test', region: away },
+    { active: undefined, regions: [{ region: away, parameter: 'failed' }] },
+  ],
   ['NotWritable', { kind: 'test', region: away }, { regions: [{ region: away, seesOutage: true }] }],
 ])('the first obstacle is "%s" for %j', (code, operation, facts) => {
   const [obstacle] = check(aSituation({ ...served(atHome), ...facts }), operation).obstacles;
