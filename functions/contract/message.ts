@@ -69,6 +69,8 @@ export interface PageRequest extends RequestMetadata {
   /** The state machine, if it is not `failover`. */
   readonly stateMachine?: string;
   readonly input: Readonly<Record<string, unknown>>;
+  /** The commands to run first. A page prints them right before the request. */
+  readonly prerequisites?: readonly PageCommand[];
 }
 
 /** A command to paste, with its purpose. */

@@ -43,9 +43,10 @@ export const listFollowUpCommands = (result: RestoreResult, config: Config): rea
       {
         label: 'To move the clients with their current data instead',
         command: advice`Start an execution of "${machineName(names.backup)}" in ${inUse.region} first, and then restore that backup by name.`,
+        // A run has not read the other Region, so it cannot check a move.
         gdf:
           inUse.region === region
-            ? gdfRestoreCommand(cache, { region, fresh: true })
+            ? gdfRestoreCommand(cache, { region, fresh: true, dryRun: true })
             : gdfMoveCommand([cache], { region, dryRun: true }),
       },
     ];

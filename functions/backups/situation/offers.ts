@@ -64,25 +64,19 @@ export const listCutoverOffers = (situation: Situation, slot: Slot): readonly Of
   ];
 };
 
-export const listReplacementOffers = (situation: Situation, to: Cluster, { target }: Route): readonly Offer[] => {
+export const offerReplacement = (situation: Situation, to: Cluster, { target }: Route): Offer => {
   const slot = getSlot(situation, to);
   const restore: Restore = { ...target, kind: 'restore', to };
   const request = toRequest(situation, restore);
   const purpose =
     slot.state === 'failed' ? `To delete ${slot.id}` : `If you do not need any data in ${slot.id}, delete it`;
-  return [
-    ...listDeletionCommands(situation, slot, purpose).map(([label, command]) => ({
-      label,
-      command,
-      terminal: false as const,
-    })),
-    {
-      ...request,
-      label: `${toRestoreLabel(restore)}, once ${slot.id} is deleted`,
-      purpose: 'ReplaceCluster',
-      condition: 'once',
-      // The dry run counts the keys again, and gives the same commands.
-      terminal: advice`To check a restore that replaces ${slot.id}, and see its steps: ${toGdfCommand(asDryRun(request))}`,
-    },
-  ];
+  return {
+    ...request,
+    prerequisites: listDeletionCommands(situation, slot, purpose).map(([label, command]) => ({ label, command })),
+    label: `${toRestoreLabel(restore)}, once ${slot.id} is deleted`,
+    purpose: 'ReplaceCluster',
+    condition: 'once',
+    // The dry run counts the keys again, and gives the same commands.
+    terminal: advice`To check a restore that replaces ${slot.id}, and see its steps: ${toGdfCommand(asDryRun(request))}`,
+  };
 };

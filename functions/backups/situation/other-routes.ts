@@ -12,7 +12,7 @@ import { check } from './check.ts';
 import { chooseSlot } from './choose-slot.ts';
 import { asDryRun, toRequest } from './commands.ts';
 import type { Offer } from './offers.ts';
-import { listReplacementOffers } from './offers.ts';
+import { offerReplacement } from './offers.ts';
 import type { Route } from './plan.ts';
 import { getTargetRegion, hasObstacle } from './plan.ts';
 import type { Situation } from './situation.ts';
@@ -46,7 +46,7 @@ export const describeOtherUse = (situation: Situation, best: Route, others: read
   const other = candidates.find(isOtherUse) ?? candidates.find(worksNow);
   if (!other || (to && best.obstacles.length + other.obstacles.length === 0)) return {};
   const [step] = other.steps;
-  if (step.kind === 'delete') return { offers: listReplacementOffers(situation, step.cluster, other) };
+  if (step.kind === 'delete') return { offers: [offerReplacement(situation, step.cluster, other)] };
   const run = step.kind === 'preview' ? step.of : (other.target as Restore | Cutover);
   const forRestore = to
     ? 'To see what a new restore would require, if its data is too old'

@@ -1,7 +1,6 @@
 import type { Advice } from '../../contract/advice.ts';
 import { advice } from '../../contract/advice.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
-import { getSpareId } from '../../contract/backup-clusters.ts';
 import { acceptCaveat } from '../../contract/isolation.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
 import type { Region } from '../../contract/region.ts';
@@ -11,14 +10,15 @@ import { withFullStop } from '../../shared/sentence.ts';
 import { parseStoredAdvice } from '../../shared/stored-advice.ts';
 import { describeWriteErrorRemedy } from '../advice/messages.ts';
 import { formatRestoreFinding } from '../checks/findings.ts';
-import { isSameCluster } from '../clusters.ts';
+import { getSiblingCluster, isSameCluster } from '../clusters.ts';
 import { describeOrigin } from '../restore/empty.ts';
 import type { Action, ActionOf, Restore } from './actions.ts';
+import { check } from './check.ts';
 import { findWaitingCluster } from './choose-slot.ts';
 import { asDryRun, toCutoverRequest, toRequest, toRestoreRun } from './commands.ts';
 import { adviseOnLateRestore } from './late-restore.ts';
 import type { Offer } from './offers.ts';
-import { listCutoverOffers, listLaterRuns, listReplacementOffers, nameWhenWritable, toRestoreLabel } from './offers.ts';
+import { listCutoverOffers, listLaterRuns, nameWhenWritable, offerReplacement, toRestoreLabel } from './offers.ts';
 import { describeBlockedRegion, describeOtherRegion, describeOtherUse } from './other-routes.ts';
 import type { Route } from './plan.ts';
 import { getTargetRegion, hasObstacle, planOutageRoutes } from './plan.ts';
@@ -213,7 +213,7 @@ const adviceByStep: AdviceTable = {
   delete: (situation, { cluster }, route) => ({
     action: ifStillDown(situation, `delete ${cluster.id} and restore the cache`),
     facts: [...listCauses(situation, route), ...describeContents(getSlot(situation, cluster))],
-    offers: listReplacementOffers(situation, cluster, route),
+    offers: [offerReplacement(situation, cluster, route)],
   }),
   awaitCluster: (situation, { cluster }, route) =>
     route.steps.length === 1
@@ -276,15 +276,9 @@ const adviceByStep: AdviceTable = {
   },
   deploySpare: (situation, { region }, route) =>
     afterDeployment(situation, route, instructions.deploySpare(situation, region)),
-  // Without a spare, the same command would move the cache to the other Region.
-  endRefusal: ({ name, cache, active }) => ({
-    action: describeWriteErrorRemedy(active?.refusal, cache),
-    facts:
-      active?.refusal === 'OOM' && getKindTraits(cache).hasNodes && getSpareId(cache, active.region)
-        ? [
-            advice`To move it to larger nodes with its data, add --node-type to: ${gdfRestoreCommand(name, { fresh: true })}`,
-          ]
-        : [],
+  endRefusal: (situation) => ({
+    action: describeWriteErrorRemedy(situation.active?.refusal, situation.cache),
+    facts: offerLargerNodes(situation),
   }),
   awaitRun: (situation) => ({
     action: 'Wait for the restore. You will be paged when it finishes.',
@@ -297,6 +291,16 @@ const adviceByStep: AdviceTable = {
   cleanUp: withoutRoute,
   load: withoutRoute,
   awaitCompanions: withoutRoute,
+};
+
+/** Without a spare, the same command would move the cache to the other Region. */
+const offerLargerNodes = (situation: Situation): readonly Advice[] => {
+  const { name, cache, active } = situation;
+  const to = active?.refusal === 'OOM' && getKindTraits(cache).hasNodes && getSiblingCluster(cache, active);
+  if (!to) return [];
+  const isBlocked = check(situation, { kind: 'move', to }).obstacles.length > 0;
+  const command = gdfRestoreCommand(name, { fresh: true, dryRun: isBlocked });
+  return [advice`To move it to larger nodes with its data, add --node-type to: ${command}`];
 };
 
 const describeTarget = (situation: Situation, slot: Slot): readonly Advice[] => {

@@ -77,7 +77,10 @@ const renderBody = (page: ComposedPage, { audience, commands, consoleSteps, link
   return [
     openingLines,
     allFacts.slice(0, factCount),
-    ...(page.requests ?? []).map(formatRequest),
+    ...(page.requests ?? []).flatMap((request) => [
+      ...(request.prerequisites ?? []).map((command) => formatCommand(command, audience)),
+      formatRequest(request),
+    ]),
     ...commands,
     consoleSteps,
     factCount < allFacts.length ? ['More details:', ...allFacts.slice(factCount)] : [],

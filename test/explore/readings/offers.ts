@@ -29,7 +29,7 @@ export const offerOf = (offer: PageRequest | PageCommand): Offer => {
 
 const offersOf = (page: Page): readonly Offer[] => {
   const { requests = [], commands = [] } = page;
-  return [...requests, ...commands].map(offerOf);
+  return [...requests.flatMap((request) => [...(request.prerequisites ?? []), request]), ...commands].map(offerOf);
 };
 
 export const offersIn = reading('an offered command', ({ page }) => (page ? offersOf(page) : []));

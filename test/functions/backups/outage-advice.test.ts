@@ -64,7 +64,7 @@ test('a dead cluster in the way is deleted with a snapshot, unless the cache is 
   const countedCluster = { ...counted(home), isUnresponsive: true };
   const blocked = { inUse: spare, target: atHome, unused: { status: 'available' }, countedCluster };
   const page = pageOf(blocked);
-  expect(page.commands.map(({ command }) => printed(command)).join()).toMatch(
+  expect(page.requests?.[0]?.prerequisites?.map(({ command }) => printed(command)).join()).toMatch(
     /create-snapshot.*available && .*delete-/,
   );
   expect(page.requests).toMatchObject([{ purpose: 'ReplaceCluster', input: { cache: 'catalog' } }, { region: away }]);

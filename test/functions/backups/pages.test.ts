@@ -145,7 +145,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   ['ALARM|||^(?!.*us-west-2)', downPage({ ...dead, isOtherRegionDown: true })],
   [
-    'ALARM||move the clients to catalog-use1-b|--cluster-id catalog-use1-b.*--region us-west-2.*--replication-group-id catalog-use1-b',
+    'ALARM||move the clients to catalog-use1-b|--cluster-id catalog-use1-b.*--replication-group-id catalog-use1-b.*--region us-west-2',
     downPage({ ...dead, unused: { status: 'available' }, countedCluster: { ...counted(home, 9), ...spare } }),
   ],
   [
@@ -400,7 +400,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
     downPage({ ...seen, unused: { status: 'deleting' } }),
   ],
   [
-    'ALARM||move the clients to catalog-usw2|--existing.*once catalog-usw2 is deleted.*delete-replication.*--final-snapshot',
+    'ALARM||move the clients to catalog-usw2|--existing.*delete-replication.*--final-snapshot.*once catalog-usw2 is deleted',
     downPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 9) }),
   ],
   [

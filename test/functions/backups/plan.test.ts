@@ -161,7 +161,11 @@ test('the advice for an outage never sends the operator to gdf status or gdf rea
   always((...situations) => {
     for (const situation of situations.slice(0, 2) as Situation[]) {
       const { action, facts, offers } = adviseOnOutage(situation);
-      const commands = offers.map((offer) => ('input' in offer ? toGdfCommand(offer) : offer.command));
+      const commands = offers.flatMap((offer) =>
+        'input' in offer
+          ? [toGdfCommand(offer), ...(offer.prerequisites ?? []).map(({ command }) => command)]
+          : [offer.command],
+      );
       const text = [action, ...facts, ...commands].map(printed).join('\n');
       expect(text).not.toMatch(/gdf (status|ready)|undefined/);
       const deleted = [...text.matchAll(/delete-\S+ --region \S+ --\S+ (\S+)/g)].map(([, id]) => id);

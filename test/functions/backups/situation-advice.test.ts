@@ -44,6 +44,7 @@ const restoredAs = (cluster: Cluster, backup: string, more: object = {}) => {
 const outageTextOf = (facts: Facts): string => {
   const { action, facts: lines, offers } = adviseOnOutage(aSituation(facts));
   const commands = offers.flatMap((each) => [
+    ...(('input' in each && each.prerequisites) || []).flatMap(({ label, command }) => [label, command]),
     each.label,
     each.terminal || ('input' in each ? toGdfCommand(each) : each.command),
   ]);
@@ -57,6 +58,7 @@ const leftBefore = (ms: number): Facts => ({
   active: { ...abroad, condition: 'dead', movedAt: new Date(Date.parse(manifest.dataFrom) - ms).toISOString() },
   ...having(atHome, {}, { ...hadClients(), ...holding(atHome, 9) }),
 });
+const full: Facts = { active: { ...atHome, condition: 'refusing', refusal: 'OOM' } };
 const withoutSpare = { ...withSpare, restore: { [home]: catalog.restore[away] } } as never;
 
 test.each<[when: string, facts: Facts, words: RegExp]>([
@@ -65,6 +67,12 @@ test.each<[when: string, facts: Facts, words: RegExp]>([
     'an empty restore has failed',
     { ...failed('nothing'), cache: withoutSpare },
     /without data, once catalog-use1 is deleted.*--empty/s,
+  ],
+  ['the cache is full', full, /larger nodes.*--fresh$/],
+  [
+    'the cache is full, and a move would not start',
+    { ...full, regions: [{ region: away, parameter: 'failed' }] },
+    /larger nodes.*--fresh --dry-run$/,
   ],
   [
     'the old cluster lacks the writes in the last backup',
