@@ -28,6 +28,23 @@ test('a move includes the latest writes, is not undone by repeating the command,
     expect(['first', 'second'].map((key) => stage.see.holds(home, key))).toEqual([true, true]);
   }));
 
+test('after a key loss, a move is refused before anyone stops a writer, until the data is accepted', () =>
+  told('cache', async (stage, gdf) => {
+    stage.caches.kill(home);
+    stage.caches.restart(home);
+    await stage.advance(2 * minuteMs);
+    for (const command of [preview, `${move} --dry-run`])
+      expect(await gdf(command)).toMatchObject(saying(1, /keys were lost.*gdf backup catalog --accept/is));
+    await gdf('gdf backup catalog --accept');
+    expect(await gdf(move)).toMatchObject(saying(0, /has moved/));
+  }));
+
+test('a restore does not check a move, so it offers one only as a dry run', () =>
+  told('spares', async (_, gdf) => {
+    await gdf('gdf backup');
+    expect(await gdf('gdf restore --dry-run')).toMatchObject(saying(0, /current data instead:\n.*--fresh --dry-run/));
+  }));
+
 test('a move does not use a backup that another run started in the same minute', () =>
   told('cache', async (stage, gdf) => {
     await stage.advance(5 * minuteMs - (stage.now() % minuteMs));
@@ -65,11 +82,10 @@ test('a full cache moves to larger nodes, and a dead one is restored instead', (
     expect((await gdf(`gdf evacuate ${away} --failover`)).text).toContain(`gdf restore catalog --region ${home}`);
   }));
 
-test('a move does not restore a suspect backup', () =>
+test('a move does not restore a suspect backup, even if no check had found the loss when it began', () =>
   told('cache', async (stage, gdf) => {
     stage.caches.kill(home);
     stage.caches.restart(home);
-    await stage.advance(2 * minuteMs);
     expect(await gdf(move)).toMatchObject(saying(1, /--accept.*is suspect.*--fresh/s));
     expect(await gdf('gdf backups')).toMatchObject(saying(0, /\d \? .*\d \* .*is suspect: /s));
     expect(inUse(stage)).toBe(home);

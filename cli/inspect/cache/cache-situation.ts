@@ -47,6 +47,7 @@ export const toSituation = (cacheState: CacheState): Situation => {
     })),
     isTestInconclusive: tests.some(({ passed, failed }) => passed && !failed),
     mayHaveLostKeys: mayHaveLostKeys(cacheState),
+    hasOpenKeyLoss: findOpenKeyLoss(cacheState) !== undefined,
     hasStaleClients: listCacheDifferences(regions).includes('RecordNotChanged'),
   });
 };

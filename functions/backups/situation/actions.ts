@@ -88,7 +88,8 @@ export type Obstacle =
   | Coded<'NoBackup', { readonly region: Region; readonly detail: string }>
   | Coded<'WouldFail', { readonly region: Region; readonly findings: readonly RestoreFinding[] }>
   | Coded<'RunInProgress', { readonly run: RestoreExecution }>
-  | Coded<'IsCopy' | 'NoParameter' | 'NotWritable' | 'Unproven' | 'SuspectBackup' | 'NotBackedUp' | 'CompanionBlocked'>;
+  | Coded<'Unproven' | 'SuspectBackup' | 'KeysLost' | 'NotBackedUp'>
+  | Coded<'IsCopy' | 'NoParameter' | 'NotWritable' | 'CompanionBlocked'>;
 
 export type ObstacleOf<Code extends Obstacle['code']> = Extract<Obstacle, { readonly code: Code }>;
 

@@ -233,12 +233,13 @@ export const compareForCutover = (
 
 /** A move takes its own backup, and needs both Regions. */
 const checkMove = (situation: Situation, slot: Slot): Obstacles => {
-  const { cache, slots, regions, isUnproven, run, blockedCompanions = [] } = situation;
+  const { cache, slots, regions, isUnproven, hasOpenKeyLoss, run, blockedCompanions = [] } = situation;
   const { region } = slot;
   const source = findActiveSlot(situation);
   const unreadSlot = slots.find(({ state }) => state === 'unread');
   const unreadRegion = regions.find(({ parameter }) => parameter === 'failed');
   const unreported = listSlots(situation, region).find(({ isUnreported }) => isUnreported);
+  const isPrepared = isSameCluster(findPreparedCluster(situation, region), slot);
   return [
     slot.isActive && (unreported ? { code: 'Unreported', slot: unreported } : { code: 'AlreadyThere', slot }),
     unreadSlot && { code: 'Unreadable', region: unreadSlot.region, fact: 'cluster' },
@@ -249,7 +250,8 @@ const checkMove = (situation: Situation, slot: Slot): Obstacles => {
     entersIsolation(situation, region) && { code: 'Isolated', region },
     isUnproven && { code: 'Unproven' },
     run && { code: 'RunInProgress', run },
-    !isSameCluster(findPreparedCluster(situation, region), slot) && checkId(slot),
+    !isPrepared && hasOpenKeyLoss && { code: 'KeysLost' },
+    !isPrepared && checkId(slot),
     blockedCompanions.length > 0 && { code: 'CompanionBlocked' },
   ];
 };

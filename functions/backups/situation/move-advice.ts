@@ -64,6 +64,13 @@ export const findMoveRefusal = (situation: Situation, move: RequestedMove): Move
         [`Restore it when it has replicated to ${move.to.region}`, commands.create],
         [`Then move the clients ${acceptCaveat}`, commands.accept],
       );
+    case 'KeysLost':
+      return refuse(
+        cause,
+        ['To see how to get them back', commands.status],
+        ['Once the data in the cache is correct, accept it', gdfCommand('backup', name, { accept: true })],
+        ['After that, to start the move again', commands.again],
+      );
     case 'Unproven':
       return refuseUntilTested(situation, move, cause);
     default:

@@ -336,6 +336,7 @@ const remedies: { readonly [Code in Obstacle['code']]: Remedy<Code> } = {
   MayHaveClients: none,
   NotWritable: none,
   SuspectBackup: none,
+  KeysLost: none,
   NotBackedUp: none,
 };
 

@@ -44,6 +44,8 @@ export interface Situation {
   readonly isTestInconclusive?: boolean | undefined;
   /** A key loss or a suspect backup awaits an operator's decision. */
   readonly mayHaveLostKeys?: boolean | undefined;
+  /** It is a key loss, so every new backup is suspect until an operator accepts one. */
+  readonly hasOpenKeyLoss?: boolean | undefined;
   /** The DNS record, or a parameter, does not point to the active cluster yet. */
   readonly hasStaleClients?: boolean | undefined;
   /** The Region that an incorrect parameter points to. It may mean either cluster there. */

@@ -45,6 +45,7 @@ test.each<[why: string, to: string, facts: Facts, words: RegExp]>([
   ['the Region has no settings', home, { cache: catalog, ...served(abroad) }, /add this to backups.catalog.restore/],
   ['the network is isolated', away, { cache: isolated }, /--keep-clients.*--existing --accept$/s],
   ['nothing is published', away, { active: undefined }, /^no parameter for catalog/],
+  ['its backup would be suspect', away, { hasOpenKeyLoss: true }, /^keys were lost.*backup catalog --accept.*--fresh/s],
   ['the cache is unproven', away, unproven, /is unproven.*gdf backup catalog.*--test$/s],
   ['a cluster blocks its test', home, { ...unproven, ...having(abroad, restored) }, /block it.*cleanup catalog-usw2$/s],
   [
