@@ -34,9 +34,21 @@ test('after a key loss, a move is refused before anyone stops a writer, until th
     stage.caches.restart(home);
     await stage.advance(2 * minuteMs);
     for (const command of [preview, `${move} --dry-run`])
-      expect(await gdf(command)).toMatchObject(saying(1, /keys were lost.*gdf backup catalog --accept/is));
+      expect(await gdf(command)).toMatchObject(saying(1, /has lost keys.*gdf backup catalog --accept/s));
     await gdf('gdf backup catalog --accept');
     expect(await gdf(move)).toMatchObject(saying(0, /has moved/));
+  }));
+
+test('after a key loss, an interrupted move offers its cluster for a cutover, and never for deletion', () =>
+  told('cache', async (stage, gdf) => {
+    await gdf('gdf backup');
+    await stage.advance(3 * minuteMs);
+    await gdf(`gdf restore --region ${away} --keep-clients`);
+    stage.caches.kill(home);
+    stage.caches.restart(home);
+    await stage.advance(2 * minuteMs);
+    for (const command of [preview, `${preview} --writers-stopped`, move])
+      expect(await gdf(command)).toMatchObject(saying(1, /^(?!.*gdf cleanup).*has lost keys.*--existing/s));
   }));
 
 test('a restore does not check a move, so it offers one only as a dry run', () =>

@@ -334,7 +334,9 @@ export const formatCutoverLines = (cacheState: CacheState): readonly Line[] =>
 /** The findings offer to delete the cluster, although the operator may be halfway through a restore. Pure. */
 const listWaitingClusterNotes = (cacheState: CacheState): readonly string[] => {
   const waiting = findWaitingCluster(toSituation(cacheState));
-  return waiting ? [`${describeWaitingCluster(waiting)} Delete it only if you no longer want that.`] : [];
+  return waiting && !waiting.contents?.isUnresponsive
+    ? [`${describeWaitingCluster(waiting)} Delete it only if you no longer want that.`]
+    : [];
 };
 
 /** A backup can be restored even if its keys expire, so this warning does not affect the result. Pure. */

@@ -93,7 +93,8 @@ export const planCache = async (
   if (!getValue(getRegionFacts(situation, region).backups))
     return toBlockedRow(identify(move), `The backups in ${region} could not be listed.`);
   const prepared = findPreparedCluster(situation, region);
-  if (!prepared) return planNewCluster(move);
+  // After a key loss, the cluster may be the last good copy, so nothing below may offer to discard it.
+  if (!prepared || situation.hasOpenKeyLoss) return planNewCluster(move);
 
   const isOwn = prepared.copy.backup === ownBackups?.get(name);
   const moveToPrepared = { ...move, to: { region, id: prepared.id } };

@@ -54,15 +54,7 @@ export type Fact = 'cluster' | 'parameter' | 'backups' | 'findings' | 'contents'
 type Coded<Code extends string, Values = unknown> = Code extends string ? { readonly code: Code } & Values : never;
 
 /** The reasons why a cluster cannot be created with an ID. */
-export const idCodes = [
-  'IdDeleting',
-  'IdCreating',
-  'IdFailed',
-  'IdForeign',
-  'IdMember',
-  'IdActive',
-  'IdTaken',
-] as const;
+const idCodes = ['IdDeleting', 'IdCreating', 'IdFailed', 'IdForeign', 'IdMember', 'IdActive', 'IdTaken'] as const;
 export type IdCode = (typeof idCodes)[number];
 
 type SlotCode =
@@ -92,6 +84,9 @@ export type Obstacle =
   | Coded<'IsCopy' | 'NoParameter' | 'NotWritable' | 'CompanionBlocked'>;
 
 export type ObstacleOf<Code extends Obstacle['code']> = Extract<Obstacle, { readonly code: Code }>;
+
+export const isAboutId = (obstacle: Obstacle): obstacle is ObstacleOf<IdCode> =>
+  idCodes.some((code) => code === obstacle.code);
 
 /** What `--accept` overrides. */
 export interface Risk {

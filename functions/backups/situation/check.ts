@@ -239,19 +239,18 @@ const checkMove = (situation: Situation, slot: Slot): Obstacles => {
   const unreadSlot = slots.find(({ state }) => state === 'unread');
   const unreadRegion = regions.find(({ parameter }) => parameter === 'failed');
   const unreported = listSlots(situation, region).find(({ isUnreported }) => isUnreported);
-  const isPrepared = isSameCluster(findPreparedCluster(situation, region), slot);
   return [
     slot.isActive && (unreported ? { code: 'Unreported', slot: unreported } : { code: 'AlreadyThere', slot }),
     unreadSlot && { code: 'Unreadable', region: unreadSlot.region, fact: 'cluster' },
     unreadRegion && { code: 'Unreadable', region: unreadRegion.region, fact: 'parameter' },
     !source && { code: 'NoParameter' },
     source?.state === 'deleting' && { code: 'SourceDeleted', slot: source },
+    hasOpenKeyLoss && !run && { code: 'KeysLost' },
     !cache.restore[region] && { code: 'NotConfigured', region },
     entersIsolation(situation, region) && { code: 'Isolated', region },
     isUnproven && { code: 'Unproven' },
     run && { code: 'RunInProgress', run },
-    !isPrepared && hasOpenKeyLoss && { code: 'KeysLost' },
-    !isPrepared && checkId(slot),
+    !isSameCluster(findPreparedCluster(situation, region), slot) && checkId(slot),
     blockedCompanions.length > 0 && { code: 'CompanionBlocked' },
   ];
 };

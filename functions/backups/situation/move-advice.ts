@@ -2,20 +2,33 @@ import type { Advice } from '../../contract/advice.ts';
 import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import { acceptCaveat } from '../../contract/isolation.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
-import { gdfCommand } from '../../paging/pages/gdf-command.ts';
+import { gdfCommand, toGdfCommand } from '../../paging/pages/gdf-command.ts';
 import { formatTime } from '../../shared/time.ts';
 import { shortTtlHint } from '../checks/restore-test-status.ts';
 import { describeOrigin } from '../restore/empty.ts';
-import type { IdCode, Obstacle, ObstacleOf } from './actions.ts';
-import { idCodes } from './actions.ts';
+import { isAboutId } from './actions.ts';
 import { check, checkId } from './check.ts';
+import { findWaitingCluster } from './choose-slot.ts';
 import type { RequestedMove, SuggestedCommand } from './commands.ts';
-import { buildMoveCommands, listDeletionCommands, toCleanupCommand, toTestCommand } from './commands.ts';
-import { findRemedy, planProof } from './plan.ts';
+import {
+  buildMoveCommands,
+  listDeletionCommands,
+  toCleanupCommand,
+  toCutoverCommand,
+  toTestCommand,
+} from './commands.ts';
+import { findRollbackRequest } from './key-loss.ts';
+import { findRemedy, plan, planProof } from './plan.ts';
 import type { Situation } from './situation.ts';
-import { getSlot, listSlots } from './situation.ts';
+import { getSlot, isWritable, listSlots } from './situation.ts';
 import { isCutoverTarget, isTaken } from './slots.ts';
-import { cutoverRiskCaveat, describeObstacle, describeSettingsToAdd, instructions } from './wording.ts';
+import {
+  cutoverRiskCaveat,
+  describeObstacle,
+  describeSettingsToAdd,
+  describeWaitingCluster,
+  instructions,
+} from './wording.ts';
 
 /** Why `gdf move` or `gdf restore --fresh` does not move a cache, and what to do about it. */
 export interface MoveRefusal {
@@ -67,7 +80,7 @@ export const findMoveRefusal = (situation: Situation, move: RequestedMove): Move
     case 'KeysLost':
       return refuse(
         cause,
-        ['To see how to get them back', commands.status],
+        ...suggestKeyRecovery(situation),
         ['Once the data in the cache is correct, accept it', gdfCommand('backup', name, { accept: true })],
         ['After that, to start the move again', commands.again],
       );
@@ -78,8 +91,20 @@ export const findMoveRefusal = (situation: Situation, move: RequestedMove): Move
   }
 };
 
-const isAboutId = (obstacle: Obstacle): obstacle is ObstacleOf<IdCode> =>
-  idCodes.some((code) => code === obstacle.code);
+/** During an outage, `gdf status` has other things to say, so the refusal cannot leave this to it. */
+const suggestKeyRecovery = (situation: Situation): readonly SuggestedCommand[] => {
+  const [waiting, rollback] = [findWaitingCluster(situation), findRollbackRequest(situation)];
+  const canLoad = isWritable(situation) && plan(situation, 'recoverKeys').length > 0;
+  const suggestions: readonly (SuggestedCommand | false | undefined)[] = [
+    canLoad && ['To add the missing keys to the running cache', gdfCommand('load', situation.name)],
+    waiting && [
+      `${describeWaitingCluster(waiting)} To check that`,
+      toCutoverCommand(situation, waiting, { dryRun: true }),
+    ],
+    rollback && [rollback.label, toGdfCommand(rollback)],
+  ];
+  return suggestions.filter((suggestion) => typeof suggestion === 'object');
+};
 
 const refuse = (cause: string, ...suggestions: readonly SuggestedCommand[]): MoveRefusal => ({ cause, suggestions });
 

@@ -13,6 +13,7 @@ import { formatRestoreFinding } from '../checks/findings.ts';
 import { getSiblingCluster, isSameCluster } from '../clusters.ts';
 import { describeOrigin } from '../restore/empty.ts';
 import type { Action, ActionOf, Restore } from './actions.ts';
+import { isAboutId } from './actions.ts';
 import { check } from './check.ts';
 import { findWaitingCluster } from './choose-slot.ts';
 import { asDryRun, toCutoverRequest, toRequest, toRestoreRun } from './commands.ts';
@@ -297,9 +298,9 @@ const adviceByStep: AdviceTable = {
 const offerLargerNodes = (situation: Situation): readonly Advice[] => {
   const { name, cache, active } = situation;
   const to = active?.refusal === 'OOM' && getKindTraits(cache).hasNodes && getSiblingCluster(cache, active);
-  if (!to) return [];
-  const isBlocked = check(situation, { kind: 'move', to }).obstacles.length > 0;
-  const command = gdfRestoreCommand(name, { fresh: true, dryRun: isBlocked });
+  // The dry run says how to free the ID, and reads what a page has not.
+  if (!to || !check(situation, { kind: 'move', to }).obstacles.every(isAboutId)) return [];
+  const command = gdfRestoreCommand(name, { fresh: true, dryRun: true });
   return [advice`To move it to larger nodes with its data, add --node-type to: ${command}`];
 };
 

@@ -35,13 +35,12 @@ export const buildRollbackAdvice = (report: RestoreReport, cache: BackedUpCache)
       ],
     };
   const recoveryRegion = getRecoveryRegion(cache, region);
+  // The run has not read that Region.
   const recoveryRegionRequests: readonly PageRequest[] = cache.restore[recoveryRegion]
     ? [
         {
-          ...localRequest,
-          region: recoveryRegion,
-          input: remoteInput,
-          label: `To restore it in ${recoveryRegion} instead, which does not delete ${id}`,
+          ...asDryRun({ ...localRequest, region: recoveryRegion, input: remoteInput }),
+          label: `To check a restore in ${recoveryRegion} instead, which does not delete ${id}`,
         },
       ]
     : [];

@@ -74,7 +74,7 @@ const obstacleTexts: {
   NotWritable: () => 'clients may be unable to write',
   Unproven: (_, { name }) => formatUntestedWarning(name),
   SuspectBackup: () => 'the active cluster may have lost keys',
-  KeysLost: () => 'keys were lost, so a new backup would be suspect',
+  KeysLost: (_, { name }) => `${name} has lost keys, and nobody has accepted its data since`,
   NotBackedUp: () => 'the active cluster has no good backup yet',
   CompanionBlocked: (_, { blockedCompanions }) => `${String(blockedCompanions)} cannot move with it yet`,
 };

@@ -315,7 +315,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['HELP|||^(?!.*--existing)', ending({}, failing('WarmUpFailed'), copy)],
   ['RESTORE:|||^(?!.*delete)', ending({ replicationGroupId: 'sessions-usw2' }, stays(false), copy)],
   [
-    'DRY RUN||delete catalog-usw2|Clients will be down.*--region us-east-1 --backup.*--final-snapshot-identifier.* wait .*--region us-west-2 --backup',
+    'DRY RUN||delete catalog-usw2|Clients will be down.*--region us-east-1 --dry-run --backup.*--final-snapshot-identifier.* wait .*--region us-west-2 --backup',
     ending(rollback, {}, both),
   ],
   [

@@ -9,7 +9,7 @@ import { getSlot, type SituationFacts } from '../../../functions/backups/situati
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import { toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { printed } from '../../support/printed.ts';
-import { abroad, aRun, atHome, away, catalog, home, spare, withSpare } from './a-backup.ts';
+import { abroad, ago, aRun, atHome, away, catalog, home, manifest, spare, withSpare } from './a-backup.ts';
 import { aCluster, aSituation, hadClients, holding } from './a-situation.ts';
 
 type Facts = Partial<SituationFacts>;
@@ -20,6 +20,13 @@ const having = (...cluster: Parameters<typeof aCluster>): Facts => ({ clusters: 
 const unproven = { isUnproven: true };
 const inconclusive = { ...unproven, isTestInconclusive: true };
 const restored = { backup: 'older' };
+const lost = { hasOpenKeyLoss: true };
+const { backup, dataFrom } = manifest;
+const waiting = aCluster(
+  abroad,
+  { backup },
+  { history: { lastKeyCount: undefined, restored: { ...abroad, backup, dataFrom, openedAt: ago(0) } } },
+);
 
 /** What gdf says if it is asked to move clients who use the original cluster. */
 const refusalOf = (region: string, facts: Facts): string => {
@@ -45,7 +52,20 @@ test.each<[why: string, to: string, facts: Facts, words: RegExp]>([
   ['the Region has no settings', home, { cache: catalog, ...served(abroad) }, /add this to backups.catalog.restore/],
   ['the network is isolated', away, { cache: isolated }, /--keep-clients.*--existing --accept$/s],
   ['nothing is published', away, { active: undefined }, /^no parameter for catalog/],
-  ['its backup would be suspect', away, { hasOpenKeyLoss: true }, /^keys were lost.*backup catalog --accept.*--fresh/s],
+  ['the cache has lost keys', away, lost, /has lost keys.*load catalog.*--backup catalog-.*--accept.*--fresh/s],
+  ['it has lost keys and is isolated', away, { ...lost, cache: isolated }, /^catalog has lost keys/],
+  [
+    'it has lost keys and is full',
+    away,
+    { ...lost, active: { ...atHome, condition: 'refusing' } },
+    /^(?!.*gdf (load|status))/s,
+  ],
+  [
+    'it has lost keys that a waiting cluster has',
+    away,
+    { ...lost, clusters: [waiting] },
+    /^(?!.*cleanup).*--existing.*--dry-run/s,
+  ],
   ['the cache is unproven', away, unproven, /is unproven.*gdf backup catalog.*--test$/s],
   ['a cluster blocks its test', home, { ...unproven, ...having(abroad, restored) }, /block it.*cleanup catalog-usw2$/s],
   [

@@ -68,11 +68,11 @@ test.each<[when: string, facts: Facts, words: RegExp]>([
     { ...failed('nothing'), cache: withoutSpare },
     /without data, once catalog-use1 is deleted.*--empty/s,
   ],
-  ['the cache is full', full, /larger nodes.*--fresh$/],
+  ['the cache is full', full, /larger nodes.*--fresh --dry-run$/],
   [
     'the cache is full, and a move would not start',
     { ...full, regions: [{ region: away, parameter: 'failed' }] },
-    /larger nodes.*--fresh --dry-run$/,
+    /^(?!.*--fresh)/s,
   ],
   [
     'the old cluster lacks the writes in the last backup',
