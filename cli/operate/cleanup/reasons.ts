@@ -5,7 +5,7 @@ import {
   listDeletionSteps,
   type TypedCluster,
 } from '../../../functions/backups/deletion.ts';
-import { listProofSteps } from '../../../functions/backups/situation/move-advice.ts';
+import { listProofSteps } from '../../../functions/backups/situation/readiness.ts';
 import { type Advice, advice, gdf } from '../../../functions/contract/advice.ts';
 import { mayHaveFixedHost } from '../../../functions/contract/fixed-host.ts';
 import { adviseHostChange } from '../../../functions/paging/lead/after-move.ts';

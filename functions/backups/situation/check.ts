@@ -245,7 +245,8 @@ const checkMove = (situation: Situation, slot: Slot): Obstacles => {
     unreadRegion && { code: 'Unreadable', region: unreadRegion.region, fact: 'parameter' },
     !source && { code: 'NoParameter' },
     source?.state === 'deleting' && { code: 'SourceDeleted', slot: source },
-    hasOpenKeyLoss && !run && { code: 'KeysLost' },
+    // Keys that expire too soon for a test can look like a loss, and such a cache can only move without them.
+    hasOpenKeyLoss && !run && !(isUnproven && situation.isTestInconclusive) && { code: 'KeysLost' },
     !cache.restore[region] && { code: 'NotConfigured', region },
     entersIsolation(situation, region) && { code: 'Isolated', region },
     isUnproven && { code: 'Unproven' },

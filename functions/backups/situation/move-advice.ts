@@ -19,6 +19,7 @@ import {
 } from './commands.ts';
 import { findRollbackRequest } from './key-loss.ts';
 import { findRemedy, plan, planProof } from './plan.ts';
+import { listProofSteps } from './readiness.ts';
 import type { Situation } from './situation.ts';
 import { getSlot, isWritable, listSlots } from './situation.ts';
 import { isCutoverTarget, isTaken } from './slots.ts';
@@ -181,18 +182,4 @@ export const findIdRefusal = (situation: Situation, move: RequestedMove): MoveRe
         );
   const text = origin === undefined ? cause : `${cause}. It was restored ${describeOrigin(origin)}`;
   return { ...refuse(text, ...steps, retry, ['Or, to see what it currently contains', compare]), freesId: true };
-};
-
-/** The first step towards the test that would prove a cache's backups. */
-export const listProofSteps = (situation: Situation): readonly (readonly [purpose: string, command: Advice])[] => {
-  const steps = planProof(situation)?.steps ?? [];
-  const blockers = steps.flatMap((step) => (step.kind === 'cleanUp' ? getSlot(situation, step.cluster) : []));
-  if (blockers.length > 0)
-    return [
-      [
-        'A test must prove the backups, but these clusters block it. To delete them',
-        toCleanupCommand(situation, blockers),
-      ],
-    ];
-  return steps[0]?.kind === 'test' ? [['To prove the backups', toTestCommand(situation.name)]] : [];
 };

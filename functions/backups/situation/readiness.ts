@@ -10,10 +10,10 @@ import { formatUntestedWarning } from '../checks/restore-test-status.ts';
 import { buildDeleteCommand } from '../deletion.ts';
 import { formatLastKeyCount } from '../restore/compare-clusters.ts';
 import { check } from './check.ts';
-import { asDryRun, toCutoverRequest, toTypedCluster } from './commands.ts';
-import { listProofSteps } from './move-advice.ts';
+import { asDryRun, toCleanupCommand, toCutoverRequest, toTestCommand, toTypedCluster } from './commands.ts';
+import { planProof } from './plan.ts';
 import type { Situation } from './situation.ts';
-import { findDefaultBackup, listSlots } from './situation.ts';
+import { findDefaultBackup, getSlot, listSlots } from './situation.ts';
 import type { Slot } from './slots.ts';
 import { isTaken } from './slots.ts';
 import { describeObstacle, describeSettingsToAdd, formatRestoreTestAdvice, instructions } from './wording.ts';
@@ -149,6 +149,20 @@ const adviseOnProof = (situation: Situation): Advice => {
   if (!obstacle) return formatRestoreTestAdvice(situation.name);
   const [step] = listProofSteps(situation);
   return step ? advice`${step[0]}: ${step[1]}` : `A test must wait, because ${describeObstacle(situation, obstacle)}`;
+};
+
+/** The first step towards the test that would prove a cache's backups. */
+export const listProofSteps = (situation: Situation): readonly (readonly [purpose: string, command: Advice])[] => {
+  const steps = planProof(situation)?.steps ?? [];
+  const blockers = steps.flatMap((step) => (step.kind === 'cleanUp' ? getSlot(situation, step.cluster) : []));
+  if (blockers.length > 0)
+    return [
+      [
+        'A test must prove the backups, but these clusters block it. To delete them',
+        toCleanupCommand(situation, blockers),
+      ],
+    ];
+  return steps[0]?.kind === 'test' ? [['To prove the backups', toTestCommand(situation.name)]] : [];
 };
 
 export const buildUntestedCacheFinding = (situation: Situation): Finding => ({

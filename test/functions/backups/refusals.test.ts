@@ -3,7 +3,8 @@ import type { Operation } from '../../../functions/backups/situation/actions.ts'
 import { check } from '../../../functions/backups/situation/check.ts';
 import { chooseMoveTarget } from '../../../functions/backups/situation/choose-slot.ts';
 import { buildMoveCommands, toOldClusterCleanup } from '../../../functions/backups/situation/commands.ts';
-import { findIdRefusal, findMoveRefusal, listProofSteps } from '../../../functions/backups/situation/move-advice.ts';
+import { findIdRefusal, findMoveRefusal } from '../../../functions/backups/situation/move-advice.ts';
+import { listProofSteps } from '../../../functions/backups/situation/readiness.ts';
 import { listAlternatives } from '../../../functions/backups/situation/refusal.ts';
 import { getSlot, type SituationFacts } from '../../../functions/backups/situation/situation.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
@@ -53,6 +54,7 @@ test.each<[why: string, to: string, facts: Facts, words: RegExp]>([
   ['the network is isolated', away, { cache: isolated }, /--keep-clients.*--existing --accept$/s],
   ['nothing is published', away, { active: undefined }, /^no parameter for catalog/],
   ['the cache has lost keys', away, lost, /has lost keys.*load catalog.*--backup catalog-.*--accept.*--fresh/s],
+  ['its keys expire too soon for a test', away, { ...lost, ...inconclusive }, /too few keys.*--keep-clients/s],
   ['it has lost keys and is isolated', away, { ...lost, cache: isolated }, /^catalog has lost keys/],
   [
     'it has lost keys and is full',
