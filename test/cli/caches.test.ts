@@ -198,6 +198,18 @@ test.each([
   expect(toCacheStatusJson(read)).toMatchObject({ datastore: 'catalog', canAllWrite });
 });
 
+const untested = { tests: {} };
+
+test('an outage that has ended does not rule out a restore test', () => {
+  const read = reading(journal({ ...untested, outage: { ...outage, servedSince: ago(minuteMs) } }));
+  expect(todoOf(read)).toMatch(/test a restore/);
+});
+
+test('if only the recovery Region sees an outage, no cluster is blamed for blocking its test', () => {
+  const read = reading(journal({ ...untested, outage: { ...outage, downSince: ago(minuteMs) } }));
+  expect(todoOf(read)).not.toMatch(/Another cluster|test a restore/);
+});
+
 const finding = (reason: string, subject: string) => ({ reason, subject, detail: 'd', todo: 't', since: ago(0) });
 
 test.each([

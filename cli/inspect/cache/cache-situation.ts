@@ -9,6 +9,7 @@ import type { ClusterFacts } from '../../../functions/backups/situation/slots.ts
 import { markUnreported, toClusterHistory, toRecordedContents } from '../../../functions/backups/situation/slots.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import type { RemainingTask } from '../../../functions/contract/recovery.ts';
+import { isOngoing } from '../../../functions/paging/outage-log.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { evaluateActiveCluster, findOpenKeyLoss, isCacheWritable, listCacheDifferences } from './cache-clients.ts';
 import { findClusterRecord, findCurrentCluster, listObservedClusters } from './cache-clusters.ts';
@@ -43,7 +44,7 @@ export const toSituation = (cacheState: CacheState): Situation => {
       region,
       backups: toKnown(backups),
       findings: mapKnown(toKnown(journal), ({ check }) => listPersistentBlockers(check)),
-      seesOutage: valueOrUndefined(journal)?.outage !== undefined,
+      seesOutage: [valueOrUndefined(journal)?.outage ?? []].flat().some(isOngoing),
     })),
     isTestInconclusive: tests.some(({ passed, failed }) => passed && !failed),
     mayHaveLostKeys: mayHaveLostKeys(cacheState),

@@ -1,8 +1,9 @@
 import { explainCacheProblem } from '../../../functions/backups/advice/messages.ts';
 import { isUsableStatus } from '../../../functions/backups/clusters.ts';
+import { check } from '../../../functions/backups/situation/check.ts';
 import { toTestCommand } from '../../../functions/backups/situation/commands.ts';
 import { describeRollbackBackup, findRollbackRequest } from '../../../functions/backups/situation/key-loss.ts';
-import { plan, planProof } from '../../../functions/backups/situation/plan.ts';
+import { plan } from '../../../functions/backups/situation/plan.ts';
 import { findActiveSlot, listSlots } from '../../../functions/backups/situation/situation.ts';
 import type { Advice, Severity } from '../../../functions/contract/advice.ts';
 import { advice, gdf } from '../../../functions/contract/advice.ts';
@@ -233,14 +234,11 @@ const adviseOnTests = (cacheState: CacheState): NextStep | undefined => {
   if (hasOngoingWrites(cacheState) || listStatusTasks(cacheState).length > 0) return undefined;
   const readiness = evaluateCacheReadiness(cacheState).filter(({ region }) => region !== cache.home);
   if (!readiness.some(({ findings }) => findings.some(({ subject }) => subject === 'test'))) return undefined;
-  const [step] = planProof(toSituation(cacheState))?.steps ?? [];
-  if (step?.kind === 'awaitCluster') return undefined;
-  if (step?.kind !== 'test')
-    return buildReadyStep(
-      name,
-      'reminder',
-      `Another cluster in ${getRecoveryRegion(cache)} blocks restore tests there.`,
-    );
+  const region = getRecoveryRegion(cache);
+  const { obstacles } = check(toSituation(cacheState), { kind: 'test', region });
+  const isOccupied = obstacles.some((each) => each.code === 'BlocksTest' && each.slot.state !== 'deleting');
+  if (isOccupied) return buildReadyStep(name, 'reminder', `Another cluster in ${region} blocks restore tests there.`);
+  if (obstacles.length > 0) return undefined;
   if (!readiness.some(({ findings }) => findings.some(({ reason }) => reason === 'RestoreUntested'))) return undefined;
   return {
     action: 'test',
