@@ -100,10 +100,17 @@ const toPageAdvice = (
 };
 
 /** Operators copy a command from under its label, so the label carries the condition. */
-const withLockoutCondition = (request: PageRequest): PageRequest =>
-  request.input.dryRun
-    ? request
-    : { ...request, label: `${request.label} (only after you have ruled out a security group)`, condition: 'once' };
+const withLockoutCondition = (request: PageRequest): PageRequest => {
+  if (request.input.dryRun) return request;
+  const condition = '(only after you have ruled out a security group)';
+  const prerequisites = request.prerequisites?.map((step) => ({ ...step, label: advice`${step.label} ${condition}` }));
+  return {
+    ...request,
+    ...(prerequisites && { prerequisites }),
+    label: `${request.label} ${condition}`,
+    condition: 'once',
+  };
+};
 
 const describeRunningRestore = ({ run }: Situation): readonly string[] => (run ? [formatRunningRestore(run)] : []);
 

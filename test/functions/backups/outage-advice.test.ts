@@ -45,6 +45,13 @@ test('during a possible lockout, the security groups come first, and only a dry 
   expect(pageOf({ availability: lockedOut, run: aRun }).requests).toEqual([]);
 });
 
+test('during a possible lockout, a deletion has the same condition as the restore that follows it', () => {
+  const countedCluster = { ...counted(home), isUnresponsive: true };
+  const blocked = { inUse: spare, target: atHome, unused: { status: 'available' }, countedCluster };
+  const [deletion] = pageOf({ ...blocked, availability: lockedOut }).requests?.[0]?.prerequisites ?? [];
+  expect(printed(deletion?.label ?? '')).toMatch(/only after you have ruled out a security group/);
+});
+
 test('the journal follows the last timeout, which never makes a page earlier or later', () => {
   const plan = (from: Outage | undefined, availability: typeof down, minutes: number) =>
     planOutage(from, { localRegion: home, published: home, availability, now: now.getTime() + minutes * minuteMs });
