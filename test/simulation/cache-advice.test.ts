@@ -177,6 +177,16 @@ test('a restore that someone stops in an outage is paged once', () =>
     expect(pagesOf(stage).match(/Someone stopped a restore/g)).toHaveLength(1);
   }));
 
+test('gdf ready does not call a restored cluster that has died "waiting for a cutover"', () =>
+  told('cache', async (stage, gdf) => {
+    await backUp(stage, gdf);
+    await gdf(`gdf restore --region ${away} --keep-clients`);
+    expect((await gdf('gdf ready')).text).toMatch(/waiting for a cutover/);
+    for (const region of [away, home]) stage.caches.kill(region);
+    await stage.advance(6 * minuteMs);
+    expect((await gdf('gdf ready')).text).not.toMatch(/waiting for a cutover/);
+  }));
+
 test("a datastore's copy never gets clients or has an outage", () =>
   told('sharded-backups', async (stage, gdf) => {
     expect(await gdf('gdf restore archive --existing')).toMatchObject(saying(1, /cannot serve clients/));
