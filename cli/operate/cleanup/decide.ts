@@ -120,9 +120,9 @@ const toBlockers = (candidate: Candidate, { code }: Obstacle): readonly Blocked[
       return skipIf(!(isBackedUp(toSituation(state)) && isExpendableAfterLoss(candidate)), { code });
     case 'NotBackedUp':
       return [blockUntilSettled(candidate, { code: 'NoBackup' })];
-    // No advice names a foreign cluster, but an operator may.
+    // No advice names a foreign cluster, but an operator may. A name overrides no other obstacle.
     default:
-      return skipIf(!candidate.isNamed, { code: 'NotRestored' });
+      return skipIf(!(code === 'IdForeign' && candidate.isNamed), { code: 'NotRestored' });
   }
 };
 
