@@ -2,7 +2,7 @@ import type { ClusterView } from '../../../functions/backup-ports.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { isUnderHalf } from '../../../functions/backups/restore/compare-clusters.ts';
 import type { Obstacle } from '../../../functions/backups/situation/actions.ts';
-import { check, isBackedUp } from '../../../functions/backups/situation/check.ts';
+import { check, isBackedUp, isNeverPublished } from '../../../functions/backups/situation/check.ts';
 import { findActiveSlot, getSlot } from '../../../functions/backups/situation/situation.ts';
 import type { Slot } from '../../../functions/backups/situation/slots.ts';
 import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
@@ -199,8 +199,8 @@ const hasChanged = (before: Evidence, now: Evidence): boolean =>
   getCutoverTime(before) !== getCutoverTime(now) ||
   valueOrUndefined(before.view)?.backup !== valueOrUndefined(now.view)?.backup;
 
-/** Whether a restore created the cluster after the last cutover, so that no parameter has ever pointed to it. */
-const isPrepared = (evidence: Evidence): boolean => (evidence.unpublishedSince ?? 0) > getCutoverTime(evidence);
+const isPrepared = (evidence: Evidence): boolean =>
+  isNeverPublished(toSituation(evidence.state), toCandidateSlot(evidence));
 
 /**
  * A rollback may need the cluster's ID, but the cluster may be the last good copy. It is not, if the last good backup is
