@@ -46,7 +46,7 @@ export const toSituation = (cacheState: CacheState): Situation => {
       findings: mapKnown(toKnown(journal), ({ check }) => listPersistentBlockers(check)),
       seesOutage: [valueOrUndefined(journal)?.outage ?? []].flat().some(isOngoing),
     })),
-    isTestInconclusive: tests.some(({ passed, failed }) => passed && !failed),
+    isTestInconclusive: isUnproven && tests.some(({ passed, failed }) => passed && !failed),
     mayHaveLostKeys: mayHaveLostKeys(cacheState),
     hasOpenKeyLoss: findOpenKeyLoss(cacheState) !== undefined,
     hasStaleClients: listCacheDifferences(regions).includes('RecordNotChanged'),

@@ -246,7 +246,7 @@ const checkMove = (situation: Situation, slot: Slot): Obstacles => {
     !source && { code: 'NoParameter' },
     source?.state === 'deleting' && { code: 'SourceDeleted', slot: source },
     // Keys that expire too soon for a test can look like a loss, and such a cache can only move without them.
-    hasOpenKeyLoss && !run && !(isUnproven && situation.isTestInconclusive) && { code: 'KeysLost' },
+    hasOpenKeyLoss && !run && !situation.isTestInconclusive && { code: 'KeysLost' },
     !cache.restore[region] && { code: 'NotConfigured', region },
     entersIsolation(situation, region) && { code: 'Isolated', region },
     isUnproven && { code: 'Unproven' },
