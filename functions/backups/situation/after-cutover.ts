@@ -96,8 +96,8 @@ export interface CompletedCacheMove extends LocalCache {
   /** The host in the parameter. */
   readonly host?: string | undefined;
   /**
-   * The active cluster was created without data. That may have been long ago, so it does not prove that `left` is
-   * obsolete.
+   * The active cluster was created without data. That may have been long ago, so it does not prove that
+   * `previousCluster` is obsolete.
    */
   readonly isEmptied?: boolean | undefined;
   /** The time of the cutover, if this Region detected it late. The operator who made it may no longer be available. */
