@@ -30,6 +30,7 @@ test('a move includes the latest writes, is not undone by repeating the command,
 
 test('after a key loss, a move is refused before anyone stops a writer, until the data is accepted', () =>
   told('cache', async (stage, gdf) => {
+    expect((await gdf('gdf restore --test')).status).toBe(0);
     stage.caches.kill(home);
     stage.caches.restart(home);
     await stage.advance(2 * minuteMs);

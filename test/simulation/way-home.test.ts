@@ -211,3 +211,15 @@ test('after an interrupted move away from home, gdf status offers to continue it
       saying(0, /cleanup catalog-usw2 --dry-run.*move catalog --region us-west-2 --dry-run.*--existing/s),
     );
   }));
+
+test("a cache's failback waits for a datastore of the same service, even if gdf status is asked only about the cache", () =>
+  told({ ...settings, shape: 'application', ecsServices: true }, async (stage, gdf) => {
+    shortenDelays(stage);
+    await backUpAll(stage, gdf);
+    await gdf(`gdf move --region ${away} --keep-writing`);
+    await wait(stage, 20);
+    expect((await gdf('gdf status catalog')).text).toMatch(/To preview a failback/);
+    stage.of('sessions').caches.kill(home);
+    await wait(stage, 15);
+    expect((await gdf('gdf status catalog')).text).toMatch(/^(?!.*gdf move).*must wait until sessions can move/s);
+  }));
