@@ -155,11 +155,14 @@ const adviseOnProof = (situation: Situation): Advice => {
 export const listProofSteps = (situation: Situation): readonly (readonly [purpose: string, command: Advice])[] => {
   const steps = planProof(situation)?.steps ?? [];
   const blockers = steps.flatMap((step) => (step.kind === 'cleanUp' ? getSlot(situation, step.cluster) : []));
+  const isHeld = blockers.some((cluster) => check(situation, { kind: 'cleanUp', cluster }).obstacles.length > 0);
   if (blockers.length > 0)
     return [
       [
         'A test must prove the backups, but these clusters block it. To delete them',
-        toCleanupCommand(situation, blockers),
+        isHeld
+          ? buildCleanupCommand(situation.config, blockers, { dryRun: true })
+          : toCleanupCommand(situation, blockers),
       ],
     ];
   return steps[0]?.kind === 'test' ? [['To prove the backups', toTestCommand(situation.name)]] : [];

@@ -103,7 +103,7 @@ export const describeContents = ({ id, contents, history }: Slot): readonly stri
 export const describeWaitingCluster = ({ id, region, backup, dataFrom }: WaitingCluster): string =>
   `${id} in ${region} was restored ${backup === emptyOrigin ? 'without data' : `with data as of ${formatDateTime(dataFrom)}`}, and is waiting for a cutover.`;
 
-/** Offers a cutover in a terminal, with what it loses and what `--accept` overrides. Without a key count, it is a dry run. */
+/** Offers a cutover in a terminal, with what it loses and what `--accept` overrides. If its data is in doubt, it is a dry run. */
 export const offerCutover = (situation: Situation, slot: Slot): Advice => {
   const { risks, unchecked } = check(situation, { kind: 'cutOver', to: slot });
   const codes = risks.map(({ code }) => code);
@@ -111,7 +111,7 @@ export const offerCutover = (situation: Situation, slot: Slot): Advice => {
   const loss = isEmpty
     ? 'all their keys'
     : `their writes since ${slot.state === 'left' ? 'they left it' : 'the backup'}`;
-  if (unchecked.includes('contents'))
+  if (unchecked.includes('contents') || codes.includes('Data'))
     return advice`To check a cutover, in which clients would lose ${loss}: ${toCutoverCommand(situation, slot, { dryRun: true })}`;
   const condition = isIsolated ? `, once your application can reach the isolated network ${acceptCaveat}` : '';
   return advice`To move the clients and lose ${loss}${condition}: ${toCutoverCommand(situation, slot, { accept: isIsolated || isEmpty })}`;

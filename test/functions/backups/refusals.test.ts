@@ -7,6 +7,7 @@ import { findIdRefusal, findMoveRefusal } from '../../../functions/backups/situa
 import { listProofSteps } from '../../../functions/backups/situation/readiness.ts';
 import { listAlternatives } from '../../../functions/backups/situation/refusal.ts';
 import { getSlot, type SituationFacts } from '../../../functions/backups/situation/situation.ts';
+import { offerCutover } from '../../../functions/backups/situation/wording.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import { toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { printed } from '../../support/printed.ts';
@@ -146,6 +147,13 @@ test.each<[code: string, operation: Operation, facts: Facts]>([
 ])('the first obstacle is "%s" for %j', (code, operation, facts) => {
   const [obstacle] = check(aSituation({ ...served(atHome), ...facts }), operation).obstacles;
   expect(obstacle?.code ?? '').toBe(code);
+});
+
+test('a cleanup or a cutover that its command would hold is offered as a dry run', () => {
+  const clusters = [aCluster(abroad, { backup }, holding(abroad, 0)), aCluster(atHome, {}, holding(atHome, 10))];
+  const situation = aSituation({ ...served(atHome), ...unproven, mayHaveLostKeys: true, clusters });
+  expect(printed(offerCutover(situation, getSlot(situation, abroad)))).toMatch(/--existing .*--dry-run$/);
+  expect(listProofSteps(situation).flat().map(printed).join()).toMatch(/cleanup catalog-usw2 --dry-run$/);
 });
 
 test('a cluster or a Region that is not configured counts as unchecked', () => {
