@@ -55,6 +55,7 @@ export interface MemberView {
   /** TLS is enabled, but clients may connect without it. */
   readonly isTlsOptional?: true;
   readonly hasAuthToken?: true;
+  readonly hasDataTiering?: true;
   /** The ids of the cluster's user groups. Absent if it has none. */
   readonly userGroups?: readonly string[];
   /** The node ids, for metric dimensions. They come from ElastiCache and are never derived from names. */

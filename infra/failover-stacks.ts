@@ -6,7 +6,7 @@ import { getDeploymentPrefix } from '../functions/contract/deployment.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { BackupCopies } from './constructs/backup-buckets.ts';
 import { listUntaggableTypes } from './constructs/platform.ts';
-import { listLocalCaches } from './constructs/region-context.ts';
+import { listLocalBackups } from './constructs/region-context.ts';
 import { resolveConfig } from './constructs/stack-context.ts';
 import { GlobalDatastoreFailover } from './global-datastore-failover.ts';
 import { GlobalDatastoreTakeover, listTakeoverRegions } from './global-datastore-takeover.ts';
@@ -42,7 +42,7 @@ export const addFailoverStacks = (scope: Construct, input: Config): readonly Sta
     return stack;
   });
   const copies = config.regions
-    .filter((region) => listLocalCaches({ config, region }).length > 0)
+    .filter((region) => listLocalBackups({ config, region }).length > 0)
     .map((region) => {
       const stack = createStack(region, { name: 'failover-copies', description: `Copies of backups in ${region}` });
       new BackupCopies(stack, 'Backups', { config });

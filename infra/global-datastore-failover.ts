@@ -24,7 +24,7 @@ import { addBackupsOnlyMonitors, addFailoverMonitors } from './constructs/monito
 import { exportOwnership } from './constructs/ownership.ts';
 import { applyPlatformSettings } from './constructs/platform.ts';
 import type { RegionContext } from './constructs/region-context.ts';
-import { listLocalCaches, listLocalDatastores } from './constructs/region-context.ts';
+import { listLocalBackups, listLocalDatastores } from './constructs/region-context.ts';
 import { hasRestart, Restart } from './constructs/restart.ts';
 import { Shared } from './constructs/shared.ts';
 import { resolveConfig, resolveStackContext } from './constructs/stack-context.ts';
@@ -151,7 +151,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
         })
       : addBackupsOnlyMonitors(this, { context, allow, page });
     const backups =
-      listLocalCaches(context).length > 0 ? new Backups(this, 'Backups', { context, allow, page }) : undefined;
+      listLocalBackups(context).length > 0 ? new Backups(this, 'Backups', { context, allow, page }) : undefined;
     if (backups) {
       [this.backup, this.restore] = [backups.backup, backups.restore];
       const { pager, chat } = topics;

@@ -1,5 +1,11 @@
-import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
+import {
+  type BackupEntry,
+  findDatastoreBackup,
+  findDefaultBackupOwner,
+  listBackupEntries,
+  listDatastoresWithDefaultBackup,
+} from '../../functions/contract/default-backups.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { gdf } from '../output/programs.ts';
 import { requireOneOf, requireRegionOf } from '../output/require-one-of.ts';
@@ -53,21 +59,47 @@ export const resolveDatastore = (
 };
 
 /**
- * Resolves a backed-up cache by name. The name is optional if there is only one. Throws `UsageError` if it is unknown
- * or ambiguous.
+ * Resolves an entry under `backups` by name. The name is optional if there is only one. Throws `UsageError` if it is
+ * unknown or ambiguous.
  */
-export const resolveCache = (
-  { datastores, backups = {} }: Config,
-  requestedName: string | undefined,
-): readonly [string, BackedUpCache] => {
-  const entries = Object.entries(backups);
-  const names = Object.keys(backups);
+export const resolveCache = (config: Config, requestedName: string | undefined): BackupEntry => {
+  const entries = Object.entries(config.backups ?? {});
+  const datastore = findDefaultBackupOwner(config, requestedName ?? '') ?? requestedName;
+  const loadOnly = listDatastoresWithDefaultBackup(config).map(([name]) => name);
+  if (datastore === undefined ? entries.length === 0 && loadOnly.length > 0 : loadOnly.includes(datastore))
+    throw new UsageError(
+      `a datastore's default backups are not restored to a new cluster. To add their keys to the running cache: ${gdf} load ${datastore ?? (loadOnly.length === 1 ? loadOnly[0] : 'NAME')}`,
+    );
+  if (requestedName !== undefined && entries.length > 0 && Object.hasOwn(config.datastores, requestedName))
+    throw new UsageError(
+      `${requestedName} is a datastore, not a backed-up cache: choose from ${entries.map(([name]) => name).join(', ')}`,
+    );
+  return chooseEntry(entries, requestedName);
+};
+
+/** Like `resolveCache`, for a command that takes, lists or loads backups. A datastore's name stands for its backups. */
+export const resolveBackups = (config: Config, requestedName: string | undefined): BackupEntry => {
+  if (requestedName === undefined || !Object.hasOwn(config.datastores, requestedName)) {
+    const entries = listBackupEntries(config);
+    const exact = entries.find(([name]) => name === requestedName);
+    if (exact) return exact;
+    const [name] = chooseEntry(
+      entries.map(([entry, cache]) => [findDefaultBackupOwner(config, entry) ?? entry, cache]),
+      requestedName,
+    );
+    return resolveBackups(config, name);
+  }
+  const entry = findDatastoreBackup(config, requestedName);
+  if (entry) return entry;
+  throw new UsageError(`${requestedName} is not backed up: remove datastores.${requestedName}.backup and deploy`);
+};
+
+const chooseEntry = (entries: readonly BackupEntry[], requestedName: string | undefined): BackupEntry => {
+  const names = entries.map(([name]) => name);
   const [firstEntry] = entries;
   if (!firstEntry)
     throw new UsageError('no caches are backed up: add one to `backups` in the configuration and deploy');
   if (requestedName === undefined && names.length > 1) throw new UsageError(`specify a cache: ${names.join(', ')}`);
-  if (requestedName !== undefined && Object.hasOwn(datastores, requestedName))
-    throw new UsageError(`${requestedName} is a datastore, not a backed-up cache: choose from ${names.join(', ')}`);
   const name = requireOneOf('backed-up cache', requestedName ?? firstEntry[0], names);
   return entries.find(([cacheName]) => cacheName === name) ?? firstEntry;
 };
@@ -84,21 +116,40 @@ export const selectMemberRegions = (
   return region === undefined ? members : [requireRegionOf(name, region, members)];
 };
 
+/** Which entries a command works on. */
+interface Scope {
+  readonly listNames: (config: Config) => readonly string[];
+  readonly resolve: typeof resolveCache;
+}
+
+const restorable: Scope = { listNames: ({ backups = {} }) => Object.keys(backups), resolve: resolveCache };
+
+/** Includes the datastores' default backups. */
+export const allBackups: Scope = {
+  listNames: (config) => listBackupEntries(config).map(([name]) => findDefaultBackupOwner(config, name) ?? name),
+  resolve: resolveBackups,
+};
+
 /** Like `resolveCache`, for a command that also accepts `--all`. */
-export const resolveSingleCache = (config: Config, name: string | undefined): readonly [string, BackedUpCache] => {
-  const names = Object.keys(config.backups ?? {});
+export const resolveSingleCache = (
+  config: Config,
+  name: string | undefined,
+  scope: Scope = restorable,
+): BackupEntry => {
+  const names = scope.listNames(config);
   if (name === undefined && names.length > 1) throw new UsageError(`specify --all or a cache: ${names.join(', ')}`);
   if (name === 'all' && !names.includes(name))
     throw new UsageError("unknown backed-up cache 'all': did you mean --all?");
-  return resolveCache(config, name);
+  return scope.resolve(config, name);
 };
 
 /** Resolves `--all` or several names to at least one cache. Throws `UsageError`. */
 export const selectCaches = (
   config: Config,
   { all, names }: { readonly all?: true | undefined; readonly names: readonly string[] },
-): readonly (readonly [string, BackedUpCache])[] => {
+  scope: Scope = restorable,
+): readonly BackupEntry[] => {
   if (all && names.length > 0) throw new UsageError('specify either --all or cache names');
-  const [firstName, ...otherNames] = new Set(all ? Object.keys(config.backups ?? {}) : names);
-  return [firstName, ...otherNames].map((name) => resolveCache(config, name));
+  const [firstName, ...otherNames] = all ? scope.listNames(config) : names;
+  return [...new Map([firstName, ...otherNames].map((name) => scope.resolve(config, name)))];
 };

@@ -1,6 +1,7 @@
 import { findBackedUpDatastore } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import type { Config } from '../contract/config.ts';
+import { listBackupEntries } from '../contract/default-backups.ts';
 import { UnknownDatastore } from '../contract/errors.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
@@ -12,7 +13,7 @@ export type BackedUpEntry = (LocalCache & { readonly kind: 'cache' }) | Datastor
  * The backups of a Global Datastore. Clients follow the datastore, so a copy has no clients and no outages. A parameter
  * that 0.3.0 or older has left for it is ignored.
  */
-interface DatastoreCopy extends LocalCache {
+export interface DatastoreCopy extends LocalCache {
   readonly kind: 'copy';
   readonly datastore: string;
 }
@@ -45,14 +46,12 @@ export interface LocalCache {
   readonly cache: BackedUpCache;
 }
 
-/**
- * Returns the configured cache with the given name. The name is external input, so inherited fields such as
- * `constructor` must not match.
- */
-export const getBackedUpCache = ({ backups = {} }: Config, name: string): BackedUpCache => {
-  const cache = Object.hasOwn(backups, name) ? backups[name] : undefined;
+/** Returns the entry with the given name, which may be a datastore's default entry. The name is external input. */
+export const getBackedUpCache = (config: Config, name: string): BackedUpCache => {
+  const entries = new Map(listBackupEntries(config));
+  const cache = entries.get(name);
   if (cache) return cache;
-  const configuredNames = Object.keys(backups).join(', ') || 'none';
+  const configuredNames = [...entries.keys()].join(', ') || 'none';
   throw new UnknownDatastore(`no cache under backups is named ${JSON.stringify(name)}; configured: ${configuredNames}`);
 };
 

@@ -1,8 +1,9 @@
 import { areIdsAmbiguous, isTestedInRegion, listClusterIdsInRegion, type WithClusters } from './backup-clusters.ts';
-import { type BackedUpCache, parseIntervalMs } from './backups.ts';
+import { type BackedUpCache, parseIntervalMs, scheduleDefaults } from './backups.ts';
 import type { Datastore } from './config.ts';
 import { type ConfigScope, checkAccess, checkNetwork, checkUnlistedRegions, rejectIsolation } from './config-checks.ts';
 import { type ConfigProblem, formatConfigValue, listOrNone, withPathPrefix } from './config-problem.ts';
+import { getDefaultBackupName, listDatastoresWithDefaultBackup } from './default-backups.ts';
 import { checkServices, hasServices } from './ecs-services.ts';
 import { checkKind } from './kind-checks.ts';
 import { checkGroupId, checkSchedule, checkValues } from './value-checks.ts';
@@ -30,13 +31,69 @@ export const checkBackups = (
     ].map(withPathPrefix('backups', name)),
   ),
   ...checkNames(backups, datastores),
+  ...checkSharedClusters(backups, datastores),
+  ...checkDefaultBackups(backups, datastores),
 ];
+
+/** After a cutover, a second entry would go on backing up the abandoned cluster, and call those backups good. */
+const checkSharedClusters = (
+  backups: Caches['backups'],
+  datastores: Caches['datastores'],
+): readonly ConfigProblem[] => {
+  const getSource = (cache: BackedUpCache): string => {
+    const datastore = findSourceDatastore(cache, datastores);
+    return datastore === undefined
+      ? `${cache.replicationGroups[cache.home]} in ${cache.home}`
+      : `the datastore ${datastore}`;
+  };
+  return backups.flatMap(([name, cache], index) => {
+    const [first] = backups.slice(0, index).find(([, other]) => getSource(other) === getSource(cache)) ?? [];
+    if (first === undefined || cache.replicationGroups[cache.home] === undefined) return [];
+    return {
+      path: ['backups', name, 'replicationGroups', cache.home],
+      expected: 'a cache that no other entry backs up (remove one, and raise keep to retain backups for longer)',
+      actual: `${getSource(cache)}, which ${first} also backs up`,
+    };
+  });
+};
+
+const checkDefaultBackups = (
+  backups: Caches['backups'],
+  datastores: Caches['datastores'],
+): readonly ConfigProblem[] => {
+  const config = { datastores: Object.fromEntries(datastores), backups: Object.fromEntries(backups) };
+  const defaults = listDatastoresWithDefaultBackup(config).map(([name]) => name);
+  return datastores.flatMap(([name, { backup }]) => {
+    const [written] = backups.find(([, cache]) => findSourceDatastore(cache, datastores) === name) ?? [];
+    const reject = (expected: string, actual: string) => [{ path: ['datastores', name, 'backup'], expected, actual }];
+    if (written !== undefined && backup !== undefined)
+      return reject(`nothing, because backups.${written} backs this datastore up`, backup ? 'settings' : 'false');
+    if (!defaults.includes(name)) return [];
+    const own = getDefaultBackupName(name);
+    const clash =
+      backups.find(([other]) => `${other}-`.startsWith(`${own}-`) || own.startsWith(`${other}-`))?.[0] ??
+      datastores.find(([other]) => other === own)?.[0] ??
+      defaults.slice(0, defaults.indexOf(name)).find((other) => getDefaultBackupName(other) === own);
+    return [
+      ...checkBackupSchedule({ ...backup }).map(withPathPrefix('datastores', name, 'backup')),
+      ...(clash === undefined
+        ? []
+        : reject(
+            'false, or an entry under backups with another name',
+            `the default backup, whose name ${own} conflicts with ${clash}`,
+          )),
+    ];
+  });
+};
 
 /**
  * A cron expression restarts every day and every month, so it can only express an interval that divides evenly into a
  * day.
  */
-const checkBackupSchedule = ({ every, at }: BackedUpCache): readonly ConfigProblem[] => {
+const checkBackupSchedule = ({
+  every = scheduleDefaults.every,
+  at,
+}: Partial<Record<'every' | 'at', string | undefined>>): readonly ConfigProblem[] => {
   if (at === undefined || parseIntervalMs('1d') % parseIntervalMs(every) === 0) return [];
   const expected =
     "'2h', '3h', '4h', '6h', '8h', '12h', '24h' or '1d' together with at, which repeats daily (or remove at)";

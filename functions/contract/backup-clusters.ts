@@ -37,7 +37,7 @@ export const listSpareClusters = (cache: WithClusters): readonly Cluster[] =>
  * parameter does not show which cluster they use.
  */
 export const findBackedUpDatastore = (
-  { datastores }: Config,
+  { datastores }: Pick<Config, 'datastores'>,
   { home, replicationGroups }: Pick<BackedUpCache, 'home' | 'replicationGroups'>,
 ): string | undefined =>
   Object.keys(datastores).find((name) => datastores[name]?.replicationGroups[home] === replicationGroups[home]);

@@ -51,6 +51,8 @@ export const Backup = z
     skipAt: Instant.optional(),
     /** The reason that neither Region takes a backup. */
     refusal: z.string().optional(),
+    /** The reason that the cluster can never be backed up. The hourly check reports it, so the run does not. */
+    unsupported: z.string().optional(),
     /** The ID of the cluster that clients use, if it does not exist and its outage has an open incident. */
     deletedCluster: z.string().optional(),
     /**

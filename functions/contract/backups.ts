@@ -84,15 +84,23 @@ export type Restore = z.infer<typeof Restore>;
 export const Kind = z.enum(['node', 'serverless'], "expected 'serverless', 'node', or nothing for a replication group");
 export type Kind = z.infer<typeof Kind>;
 
+export const scheduleDefaults = { every: '1d', keep: 7 } as const;
+const Keep = z.number().int().min(1).max(100);
+
+/** Adjusts a datastore's default backup. */
+export const DatastoreBackup = z
+  .strictObject({ every: Interval, at: TimeOfDay, keep: Keep, flushedOnPurpose: z.boolean() })
+  .partial();
+
 /** A cache that has no standby and is backed up to another Region. It does not need a Global Datastore. */
 export const BackedUpCache = z.strictObject({
   home: Region,
   kind: Kind.optional(),
   replicationGroups: perRegion(ClusterId),
   clusterMode: z.boolean().optional(),
-  every: Interval.default('1d'),
+  every: Interval.default(scheduleDefaults.every),
   at: TimeOfDay.optional(),
-  keep: z.number().int().min(1).max(100).default(7),
+  keep: Keep.default(scheduleDefaults.keep),
   flushedOnPurpose: z.boolean().optional(),
   restore: perRegion(Restore),
   access: Access,

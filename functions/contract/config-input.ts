@@ -167,6 +167,33 @@ type DatastoreInput = {
    * the hosts, the port, the cluster ID and the cluster's Region as plain-text parameters.
    */
   ecsServices?: Record<string, EcsServiceInput[]> | undefined;
+  /**
+   * Adjusts the datastore's backups, which are taken daily and after each promotion. `false` turns them off. A flush
+   * or an empty restart then leaves no copy of the keys. An entry under `backups` for its cluster replaces this setting.
+   */
+  backup?: false | DatastoreBackupInput | undefined;
+};
+
+/** The schedule of a datastore's backups. */
+type DatastoreBackupInput = {
+  /**
+   * The interval between backups: `'2h'` to `'24h'`, or `'1d'` to `'30d'`.
+   * @default '1d'
+   */
+  every?: string | undefined;
+  /** The time of day for backups in UTC, such as `'03:00'`. Without it, they follow the time of deployment. */
+  at?: string | undefined;
+  /**
+   * The minimum number of complete backups to retain.
+   * @default 7
+   */
+  keep?: number | undefined;
+  /**
+   * Set this if your application flushes the cache. A flush then wakes nobody and makes no backup suspect, even if it
+   * was a mistake.
+   * @default false
+   */
+  flushedOnPurpose?: boolean | undefined;
 };
 
 /** An ECS service in the configured account. Its tasks read the host from a parameter at startup. */

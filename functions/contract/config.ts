@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { BackedUpCache, CacheName } from './backups.ts';
+import { BackedUpCache, CacheName, DatastoreBackup } from './backups.ts';
 import { Access, Dns, FunctionMemory, Network, perRegion, ReplicationGroupId } from './cache-access.ts';
 import { EcsServices } from './ecs-services.ts';
 import { runbookPath } from './names.ts';
@@ -57,6 +57,7 @@ export const Datastore = z.strictObject({
   plainParameters: z.boolean().default(false),
   announcePrimary: z.boolean().default(true),
   ecsServices: EcsServices.optional(),
+  backup: z.union([z.literal(false), DatastoreBackup], 'expected false, or settings such as { keep: 14 }').optional(),
 });
 export type Datastore = z.infer<typeof Datastore>;
 

@@ -2,6 +2,7 @@ import type * as z from 'zod';
 import { ConsoleResponse } from './approval-response.ts';
 import { BackupRequest } from './backup-run.ts';
 import type { Config } from './config.ts';
+import { listBackupEntries } from './default-backups.ts';
 import { deploymentNames } from './deployment.ts';
 import { InvalidRequest } from './errors.ts';
 import { GameDayRequest } from './game-day.ts';
@@ -20,14 +21,15 @@ export const throwIfMisdirected = (config: Config, workflow: string, input: unkn
   throw new InvalidRequest(`This input is for the ${machines} state machine. Start it there instead.`);
 };
 
-const listWorkflows = ({ datastores, backups = {}, approveInConsole }: Config): (readonly [string, z.ZodType])[] => {
-  const [members, hasBackups] = [Object.values(datastores), Object.keys(backups).length > 0];
+const listWorkflows = (config: Config): (readonly [string, z.ZodType])[] => {
+  const { datastores, backups = {}, approveInConsole } = config;
+  const members = Object.values(datastores);
   const workflows = [
     [names.stateMachine, FailoverRequest, members.length > 0],
     [names.approval, ConsoleResponse, approveInConsole],
     [names.gameDay, GameDayRequest, members.some(({ gameDays }) => gameDays)],
-    [names.restore, RestoreRequest, hasBackups],
-    [names.backup, BackupRequest, hasBackups],
+    [names.restore, RestoreRequest, Object.keys(backups).length > 0],
+    [names.backup, BackupRequest, listBackupEntries(config).length > 0],
   ] as const;
   return workflows.flatMap(([name, schema, isDeployed]) => (isDeployed ? [[name, schema] as const] : []));
 };

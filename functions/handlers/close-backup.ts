@@ -49,7 +49,10 @@ export const closeBackup =
       ...(needsPage && {
         people: () =>
           pager.page({
-            ...withFailureAdvice(buildBackupPage(report, execution, state.manifest), { state, config }),
+            ...withFailureAdvice(buildBackupPage(report, { config, execution, manifest: state.manifest }), {
+              state,
+              config,
+            }),
             resolvedBy: getBackupRecovery({ ...state, backup }),
           }),
       }),
@@ -81,6 +84,7 @@ const buildBackupReport = (
         : describeCaughtError(error),
     };
   if (backup.refusal !== undefined) return { ...base, outcome: 'failed', reason: backup.refusal };
+  if (backup.unsupported !== undefined) return { ...base, outcome: 'skipped', reason: backup.unsupported };
   if (snapshot?.isSkipped)
     return {
       ...base,

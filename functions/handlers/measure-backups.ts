@@ -9,7 +9,7 @@ import { parameters } from '../aws/parameters.ts';
 import { prerequisites } from '../aws/prerequisites.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
-import { listRegionCaches } from '../backups/cache-entry.ts';
+import { backUpAfterPromotion } from '../backups/io/back-up-promoted.ts';
 import {
   checkRestoreReadiness,
   passIntervalMs,
@@ -18,6 +18,7 @@ import {
 import { shareReads } from '../backups/io/read-prerequisites.ts';
 import { trackCacheRecoveries } from '../backups/io/read-remaining.ts';
 import { resolveRunIncidents } from '../backups/io/resolve-incidents.ts';
+import { listBackupEntries } from '../contract/default-backups.ts';
 import type { Settings } from '../contract/settings.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
@@ -36,17 +37,19 @@ const Input = z.object({ source: z.string().optional() });
  * this Region could host a restore. Every hour, and when invoked manually, it also checks the prerequisites of a
  * configured restore, and then publishes and returns the age in hours of the data in the latest complete backup.
  * Each pass also resolves the incidents of failed runs whose cause has ended, and pages what remains after a recovery.
- * In a Region without datastores, it forwards the `checks-stopped` alarms.
+ * It starts a datastore's backup after a promotion. In a Region without datastores, it forwards the `checks-stopped` alarms.
  */
 export const measureBackups = (ports: RestoreReadinessPorts & ForwarderPorts, settings: Settings) => {
   const forwardAlarm = createAlarmForwarder(ports, settings);
   return ({ source }: z.infer<typeof Input> = {}): Promise<Record<string, number | undefined>> => {
-    const caches = listRegionCaches(settings.config, settings.region);
+    const caches = listBackupEntries(settings.config).filter(([, cache]) => cache.replicationGroups[settings.region]);
     const isForced = source !== 'aws.scheduler';
     const passPorts = { ...ports, prerequisites: shareReads(ports.prerequisites) };
     const sharedIncidents = shareIncidents(ports, settings, passIntervalMs);
     return settleAll(caches, (name, cache) =>
-      checkRestoreReadiness(passPorts, settings, { name, cache, isOnDemand: isForced, sharedIncidents }),
+      checkRestoreReadiness(passPorts, settings, { name, cache, isOnDemand: isForced, sharedIncidents }).finally(() =>
+        backUpAfterPromotion(ports, settings, name),
+      ),
     ).finally(async () => {
       if (listDatastoresInRegion(settings.config, settings.region).length === 0) await forwardAlarm();
       await ports.pager.flush();

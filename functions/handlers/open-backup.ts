@@ -13,11 +13,17 @@ import { findCutoverHistory, recoverLostParameter } from '../backups/io/recover-
 import { touchCluster } from '../backups/io/touch-cluster.ts';
 import { findLocalCluster } from '../backups/parameter/local-cluster.ts';
 import { findTrustedParameter, isClusterAbsent } from '../backups/parameter/trust.ts';
-import { chooseBackupRegion, getClientsRegion, hasCurrentData } from '../backups/take/backup-source.ts';
+import {
+  chooseBackupRegion,
+  describeDataTiering,
+  getClientsRegion,
+  hasCurrentData,
+} from '../backups/take/backup-source.ts';
 import { findBackedUpDatastore, listBackupSources } from '../contract/backup-clusters.ts';
 import { type Backup, BackupRequest } from '../contract/backup-run.ts';
 import { parseIntervalMs } from '../contract/backups.ts';
 import type { Datastore } from '../contract/config.ts';
+import { findDatastoreBackup, isLoadOnly } from '../contract/default-backups.ts';
 import { BackupFailed, InvalidRequest } from '../contract/errors.ts';
 import { OpenInput } from '../contract/execution.ts';
 import { isGdfMoveBackup } from '../contract/execution-name.ts';
@@ -57,7 +63,8 @@ export const openBackup =
     const parsed = BackupRequest.safeParse(request);
     if (!parsed.success)
       throw new InvalidRequest(`${formatZodIssues(parsed.error, 'the input')}; {"cache": "<name>"} is enough`);
-    const { cache: name, scheduledAt, accept = false, afterMove } = parsed.data;
+    const { cache: requestedName, scheduledAt, accept = false, afterMove } = parsed.data;
+    const [name = requestedName] = findDatastoreBackup(config, requestedName) ?? [];
     const cache = getBackedUpCache(config, name);
     if (cache.replicationGroups[localRegion] === undefined)
       throw new InvalidRequest(`cache: ${name} has no cluster in ${localRegion}`);
@@ -90,7 +97,7 @@ const readSource = async (
   ports: HandlerPorts,
   { config }: Settings,
   cacheEntry: LocalCache,
-): Promise<Pick<Backup, 'source' | 'refusal' | 'deletedCluster'>> => {
+): Promise<Pick<Backup, 'source' | 'refusal' | 'deletedCluster' | 'unsupported'>> => {
   const { localRegion, name, cache } = cacheEntry;
   const datastoreName = findBackedUpDatastore(config, cache);
   const datastore = datastoreName === undefined ? undefined : config.datastores[datastoreName];
@@ -106,16 +113,18 @@ const readSource = async (
   if (backupRegion !== localRegion || id === undefined) return {};
 
   const result = await ports.topology.readMember(localRegion, id);
-  if (isClusterAbsent(result) && (await hasOutageIncident(ports, name)))
+  if (isClusterAbsent(result) && (await hasOutageIncident(ports, datastoreName ?? name)))
     return { refusal: `${id} does not exist.`, deletedCluster: id };
   if (result.outcome !== 'answered') throw new BackupFailed(`${id} could not be read: ${result.detail}`);
   const member = result.value;
+  if (member.hasDataTiering && isLoadOnly(cache)) return { unsupported: describeDataTiering(id) };
   // All other keys may expire before a restore. The heartbeat then shows whether AWS loaded anything.
   const { requiresRestoreTest: writesHeartbeat } = getKindTraits(cache);
+  // A datastore's member is read through the datastore's own function and credentials.
+  const owner = { name: datastoreName ?? name, datastore: datastore ?? cache };
   const shards =
-    valueOrUndefined(
-      await touchCluster(ports, { id, localRegion, name, datastore: cache, member, count: true, writesHeartbeat }),
-    ) ?? [];
+    valueOrUndefined(await touchCluster(ports, { ...owner, id, localRegion, member, count: true, writesHeartbeat })) ??
+    [];
   if (
     datastore &&
     !hasCurrentData({ role: member.role, isPublished: primary === localRegion, shards, now: ports.clock.now() })
@@ -193,9 +202,23 @@ const locateDatastore = async (
 ): Promise<BackupLocation> => {
   const published = await readParameters(ports, { localRegion, name, datastore });
   const parameter = getHighestEpochParameter({ published });
-  const primary = parameter?.primaryRegion ?? cache.home;
+  // The first backup starts during the deployment, which may be before any parameter is published.
+  const primary =
+    parameter?.primaryRegion ?? (await readPrimaryRegion(ports, { localRegion, datastore })) ?? cache.home;
   const unresponsiveRegions = [...published].flatMap(([region, { outcome }]) => (outcome === 'dark' ? [region] : []));
   return { backupRegion: chooseBackupRegion({ cache, datastore, primary, unresponsiveRegions }), primary, parameter };
+};
+
+const readPrimaryRegion = async (
+  { topology }: HandlerPorts,
+  { localRegion, datastore }: { readonly localRegion: Region; readonly datastore: Datastore },
+): Promise<Region | undefined> => {
+  const members = Object.entries(datastore.replicationGroups).toSorted(
+    ([a], [b]) => Number(b === localRegion) - Number(a === localRegion),
+  );
+  for (const [region, id] of members)
+    if (valueOrUndefined(await topology.readMember(region, id))?.role === 'PRIMARY') return region;
+  return undefined;
 };
 
 export const openBackupStep = step(OpenInput, { clock, functions, journal, parameters, secrets, topology }, openBackup);

@@ -25,6 +25,7 @@ import { listAlternatives } from '../backups/situation/refusal.ts';
 import { entersIsolation } from '../backups/situation/situation.ts';
 import { getRecoveryRegion, isTestedInRegion, listClusterIdsInRegion } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
+import { isLoadOnly } from '../contract/default-backups.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import { OpenInput } from '../contract/execution.ts';
 import { getKindTraits } from '../contract/kinds.ts';
@@ -48,6 +49,10 @@ export const openRestore =
     const request = parseRequest(RestoreRequest, input);
     const { config, region } = settings;
     const cache = getBackedUpCache(config, request.cache);
+    if (isLoadOnly(cache))
+      throw new InvalidRequest(
+        `cache: ${request.cache} has a datastore's default backups, which can be loaded but not restored`,
+      );
     validateRequest(request, { cache, region, execution: execution.name });
     const observation = await observeRestore(ports, settings, { request, execution });
     const { facts, clients, tests, downSince } = observation;

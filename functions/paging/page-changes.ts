@@ -1,4 +1,5 @@
 import type { Config } from '../contract/config.ts';
+import { listDefaultBackups } from '../contract/default-backups.ts';
 import type { Message } from '../contract/message.ts';
 import type { Page } from '../contract/page.ts';
 import { listConfiguredCaches } from '../contract/protected-caches.ts';
@@ -25,7 +26,7 @@ export const listPageChanges = (
   const { expiresAt, group, problemSince, recoveryOf = page.datastore ?? '', caches = [recoveryOf] } = page;
   const recovery = Recovery.safeParse(toOpen.closedBy).data;
   // A rejected request may specify any cache, and nothing would report its recovery.
-  const configured = new Map(listConfiguredCaches(config));
+  const configured = new Map([...listConfiguredCaches(config), ...listDefaultBackups(config)]);
   const until =
     recovery && caches.every((cache) => configured.has(cache))
       ? caches.map((cache) => ({ cache, recovery, pagedAt }))

@@ -577,6 +577,7 @@ export const restoreFindings = {
     action: 'Delete it.',
     opensIncident: true,
   },
+  CannotBackUp: { summary: 'the datastore cannot be backed up', action: 'Turn its backups off.' },
   // The first is paged by the `backup-age` alarm, and the second by the test itself.
   NoBackup: { summary: 'there is no complete backup', action: 'Start one.', blocksFailover: true, pagedBy: 'nobody' },
   RestoreTestFailed: {

@@ -1,4 +1,5 @@
 import { findBackedUpDatastore } from '../contract/backup-clusters.ts';
+import { getScheduleSettingsPath, listBackupEntries } from '../contract/default-backups.ts';
 import type { ProbeMemory } from '../contract/journal.ts';
 import type { KeyLoss } from '../contract/lineage.ts';
 import type { Settings } from '../contract/settings.ts';
@@ -96,6 +97,11 @@ export const listAffectedBackups = (
   { config, region }: Pick<Settings, 'config' | 'region'>,
   { datastore, isFlush }: { readonly datastore: string; readonly isFlush: boolean },
 ): readonly AffectedBackups[] =>
-  Object.entries(config.backups ?? {})
+  listBackupEntries(config)
     .filter(([, cache]) => findBackedUpDatastore(config, cache) === datastore && !(isFlush && cache.flushedOnPurpose))
-    .map(([name, cache]) => ({ name, cache, backupRegion: cache.replicationGroups[region] ? region : cache.home }));
+    .map(([name, cache]) => ({
+      name,
+      cache,
+      settingsPath: getScheduleSettingsPath(config, name),
+      backupRegion: cache.replicationGroups[region] ? region : cache.home,
+    }));

@@ -15,7 +15,7 @@ import { acknowledgeWildcard } from './acknowledge.ts';
 import { getSameAccountCondition } from './grants/backups.ts';
 import { applyPlatformSettings } from './platform.ts';
 import type { RegionContext } from './region-context.ts';
-import { createArnBuilder, listLocalCaches, listRegionsLocalFirst } from './region-context.ts';
+import { createArnBuilder, listLocalBackups, listRegionsLocalFirst } from './region-context.ts';
 import { resolveConfig, resolveStackContext } from './stack-context.ts';
 
 /**
@@ -117,7 +117,7 @@ export class BackupBucket extends Construct {
  * two have the same destination.
  */
 const listReplicationRules = (scope: Construct, context: RegionContext): ReplicationRule[] => {
-  const caches = listLocalCaches(context);
+  const caches = listLocalBackups(context);
   const { copyBucket } = deploymentNames(context.config);
   return caches.flatMap(([name, cache], cacheIndex) =>
     listRegionsLocalFirst(cache, context)
@@ -145,7 +145,7 @@ const allowReplication = (role: Role, context: RegionContext): void => {
   const arn = createArnBuilder(context);
   const localBucket = arn.bucket(deploymentNames(config).backupBucket(region));
   const otherRegions = new Set(
-    listLocalCaches(context).flatMap(([, cache]) => listRegionsLocalFirst(cache, context).slice(1)),
+    listLocalBackups(context).flatMap(([, cache]) => listRegionsLocalFirst(cache, context).slice(1)),
   );
   const copyBucketArns = [...otherRegions].map(
     (otherRegion) => `${arn.bucket(deploymentNames(config).copyBucket(otherRegion))}/*`,

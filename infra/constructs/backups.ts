@@ -4,6 +4,7 @@ import { Schedule, ScheduleExpression, ScheduleTargetInput } from 'aws-cdk-lib/a
 import { StepFunctionsStartExecution } from 'aws-cdk-lib/aws-scheduler-targets';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
+import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
 import { names } from '../../functions/contract/names.ts';
 import { hasDatastores } from '../../functions/contract/protected-caches.ts';
 import { addBackupAgeAlarms } from './alarms/backups.ts';
@@ -11,12 +12,12 @@ import type { Paging } from './alarms/common.ts';
 import { addMonitorHealthAlarm } from './alarms/monitor-health.ts';
 import { BackupBucket } from './backup-buckets.ts';
 import { scheduleBackups } from './backup-schedules.ts';
-import { createBackupTasks, createMonitorFunctions, createRestoreTasks } from './backup-tasks.ts';
+import { createBackupTasks, createMeasureFunction, createRestoreTasks, createWatchFunction } from './backup-tasks.ts';
 import { createSchedulerPrincipal } from './every-minute.ts';
 import type { GrantProps } from './grants/all-grants.ts';
 import { backupGrants } from './grants/backups.ts';
 import { cacheJournalGrants } from './grants/journal.ts';
-import { listLocalCaches } from './region-context.ts';
+import { listLocalBackups, listLocalCaches } from './region-context.ts';
 import { Shared } from './shared.ts';
 import { TouchCache } from './touch-cache.ts';
 import { Workflow } from './workflow.ts';
@@ -27,10 +28,10 @@ import { Workflow } from './workflow.ts';
  */
 export class Backups extends Construct {
   /** Operators start it with `{"cache": "<name>"}`. */
-  readonly restore: StateMachine;
+  readonly restore: StateMachine | undefined;
   readonly backup: StateMachine;
   /** Invokes `WatchCaches` every minute. */
-  readonly watchSchedule: Construct;
+  readonly watchSchedule: Construct | undefined;
 
   constructor(scope: Construct, id: string, { context, allow, page }: GrantProps & Pick<Paging, 'page'>) {
     super(scope, id);
@@ -54,47 +55,48 @@ export class Backups extends Construct {
     // The first backup needs the bucket's policy and the replication role's. Every schedule refers to the state machine,
     // so this one dependency covers them all.
     this.backup.node.defaultChild?.node.addDependency(bucket);
-    this.restore = createWorkflow(names.restore, createRestoreTasks);
-
-    const {
-      watch: watchFunction,
-      measure: measureFunction,
-      schedule: watchSchedule,
-    } = createMonitorFunctions(this, { context, grants });
-    this.watchSchedule = watchSchedule;
-    watchFunction.node.addDependency(...caches.map(({ touchCache }) => touchCache));
     const paging = { page, config: context.config };
-    addMonitorHealthAlarm(this, {
-      watch: watchFunction,
-      alarm: 'caches-unwatched',
-      ...paging,
-    });
+    // A datastore's default backups are never restored, and its clients follow the datastore.
+    if (caches.length > 0) {
+      this.restore = createWorkflow(names.restore, createRestoreTasks);
+      const { watch, schedule } = createWatchFunction(this, { context, grants });
+      this.watchSchedule = schedule;
+      watch.node.addDependency(...caches.map(({ touchCache }) => touchCache));
+      addMonitorHealthAlarm(this, { watch, alarm: 'caches-unwatched', ...paging });
+    }
+    const measureFunction = createMeasureFunction(this, { context, grants });
 
     const createRole = () =>
       new Role(new Construct(this, 'Schedules'), 'Role', { assumedBy: createSchedulerPrincipal(context) });
     // Moving these statements to the shared role would interrupt the schedules during an update of a deployed stack.
     const sharedResources = hasDatastores(context.config) ? undefined : Shared.of(this);
     const role = sharedResources?.role('Schedules', createRole) ?? createRole();
-    for (const { name, cache, touchCache } of caches) {
+    for (const [name, cache] of listLocalBackups(context)) {
+      const owner = findBackedUpDatastore(context.config, cache) ?? name;
+      const touchCache = scope.node.tryFindChild(`TouchCache-${owner}`);
       // The first backup starts as soon as its schedule exists, and `TouchCache` counts its keys. Without the role's
       // policy, the start would be denied, and the scheduler does not retry a denied call.
       for (const schedule of scheduleBackups(this, { name, cache, backup: this.backup, role }))
-        schedule.node.addDependency(role, touchCache);
+        schedule.node.addDependency(role, ...(touchCache ? [touchCache] : []));
       const expression = cache.restore[context.region]?.testSchedule;
-      if (expression !== undefined) this.scheduleRestoreTest(name, { expression, role });
+      if (expression !== undefined && this.restore)
+        this.scheduleRestoreTest(name, { expression, role, restore: this.restore });
     }
-    const restorableCaches = listLocalCaches(context).filter(([, { restore }]) => restore[context.region]);
-    addBackupAgeAlarms(this, { caches: restorableCaches, measure: measureFunction, ...paging });
+    addBackupAgeAlarms(this, { context, measure: measureFunction, page });
   }
 
   private scheduleRestoreTest(
     name: string,
-    { expression, role }: { readonly expression: string; readonly role: IRole },
+    {
+      expression,
+      role,
+      restore,
+    }: { readonly expression: string; readonly role: IRole; readonly restore: StateMachine },
   ): void {
     new Schedule(this, `Test-${name}`, {
       schedule: ScheduleExpression.expression(expression),
       description: `Tests a restore of ${name}.`,
-      target: new StepFunctionsStartExecution(this.restore, {
+      target: new StepFunctionsStartExecution(restore, {
         role,
         input: ScheduleTargetInput.fromObject({ cache: name, test: true, requestedBy: 'schedule' }),
         maxEventAge: Duration.hours(1),

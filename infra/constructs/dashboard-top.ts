@@ -1,10 +1,17 @@
 import { Duration } from 'aws-cdk-lib';
 import { type IWidget, LogQueryWidget, SingleValueWidget, Stats } from 'aws-cdk-lib/aws-cloudwatch';
 import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
+import { isMeasuredInRegion } from '../../functions/contract/default-backups.ts';
 import { metrics, type PrimaryRow, primaryLogLine } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { createCacheMetric } from './alarms/common.ts';
-import { listLocalCaches, listLocalDatastores, listRegionsLocalFirst, type RegionContext } from './region-context.ts';
+import {
+  listLocalBackups,
+  listLocalCaches,
+  listLocalDatastores,
+  listRegionsLocalFirst,
+  type RegionContext,
+} from './region-context.ts';
 import { listLogGroupNames, type TaskFunction } from './task-function.ts';
 
 /*
@@ -61,9 +68,12 @@ export const createPrimaryRegionsWidget = (context: RegionContext, functions: re
  * its own widget, so that a failed Region cannot break another Region's widget.
  */
 export const createBackupAgeWidgets = (context: RegionContext): IWidget[] => {
-  const caches = listLocalCaches(context);
+  const caches = listLocalBackups(context);
   const restoreRegions = [...new Set(caches.flatMap(([, cache]) => listRegionsLocalFirst(cache, context)))]
-    .map((region) => ({ region, names: caches.flatMap(([name, { restore }]) => (restore[region] ? [name] : [])) }))
+    .map((region) => ({
+      region,
+      names: caches.flatMap(([name, cache]) => (isMeasuredInRegion(cache, region) ? [name] : [])),
+    }))
     .filter(({ names }) => names.length > 0);
   return restoreRegions.map((entry) => createBackupAgeWidget(entry, fullWidth / Math.min(restoreRegions.length, 2)));
 };

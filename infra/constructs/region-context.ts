@@ -3,6 +3,7 @@ import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import { isSecretArn } from '../../functions/contract/cache-access.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
+import { type BackupEntry, listBackupEntries } from '../../functions/contract/default-backups.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { type EcsService, formatServiceName } from '../../functions/contract/ecs-services.ts';
 import { names } from '../../functions/contract/names.ts';
@@ -23,6 +24,10 @@ export const listLocalDatastores = ({ config, region }: RegionContext): readonly
 /** Lists the caches that this Region backs up or restores, with their names. */
 export const listLocalCaches = ({ config, region }: RegionContext): readonly (readonly [string, BackedUpCache])[] =>
   Object.entries(config.backups ?? {}).filter(([, { replicationGroups }]) => replicationGroups[region] !== undefined);
+
+/** Lists everything that this Region backs up: its caches, and the default entries of its datastores. */
+export const listLocalBackups = ({ config, region }: RegionContext): readonly BackupEntry[] =>
+  listBackupEntries(config).filter(([, { replicationGroups }]) => replicationGroups[region] !== undefined);
 
 interface ProtectedEntry extends Pick<Datastore, 'dns' | 'replicationGroups'> {
   readonly name: string;

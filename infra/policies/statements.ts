@@ -1,5 +1,6 @@
 import { listCacheClusters, type WithClusters } from '../../functions/contract/backup-clusters.ts';
 import type { Config } from '../../functions/contract/config.ts';
+import { listBackupEntries } from '../../functions/contract/default-backups.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { getClusterKind } from '../../functions/contract/kinds.ts';
 import { names } from '../../functions/contract/names.ts';
@@ -59,7 +60,7 @@ export const listEngineerStatements = (config: Config): readonly Statement[] => 
   const backups = [backupBucket, copyBucket].map((bucket) => arn.bucket(`${bucket('*')}/*.rdb`));
   return [
     { Sid: 'NoFunctionsByHand', Effect: 'Deny', Action: ['lambda:Invoke*'], Resource: functions },
-    ...(hasBackups(config)
+    ...(listBackupEntries(config).length > 0
       ? [{ Sid: 'NoBackups', Effect: 'Deny', Action: ['s3:GetObject*'], Resource: backups } as const]
       : []),
   ];

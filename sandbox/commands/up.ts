@@ -1,6 +1,7 @@
 import type { SimulatedSetup } from '../../cli/aws/sandbox.ts';
 import { sandboxPort } from '../../cli/output/programs.ts';
 import { terminal } from '../../cli/output/terminal.ts';
+import { listBackupEntries } from '../../functions/contract/default-backups.ts';
 import type { World, WorldOptions } from '../world.ts';
 import {
   type Command,
@@ -113,7 +114,7 @@ const start = async (options: StartOptions, cleanupSteps: (() => Promise<void>)[
   const evaluateAlarms = (await import('../world/seed-metrics.ts')).seedMetrics(world);
   await runFirstChecks(world);
   await watchCachesFirst(world);
-  if (Object.keys(config.backups ?? {}).length > 0) onStep('Taking the first backups');
+  if (listBackupEntries(config).length > 0) onStep('Taking the first backups');
   await (await import('../world/first-backups.ts')).makeFirstBackups(world);
   await repeatRestoreChecks(world);
   await evaluateAlarms();

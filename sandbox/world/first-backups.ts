@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import { listBackupEntries } from '../../functions/contract/default-backups.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { SandboxError } from './options.ts';
@@ -14,10 +15,13 @@ export const makeFirstBackups = async (world: World): Promise<void> => {
   Object.assign(elasticache.delays, { snapshot: 0, exportSnapshot: 0, nextExportedFile: 0 });
   s3.delays.replication = 0;
   try {
-    for (const [cache, { home, replicationGroups }] of Object.entries(world.config.backups ?? {})) {
-      const manifest = await backUp(world, { cache, home });
-      const recoveryRegion = Object.keys(replicationGroups).find((region) => region !== home) ?? home;
-      if (manifest !== undefined) await waitForManifestCopy(world, { manifest, region: recoveryRegion });
+    for (const [cache, { replicationGroups }] of listBackupEntries(world.config)) {
+      const regions = Object.keys(replicationGroups);
+      for (const home of regions) {
+        const manifest = await backUp(world, { cache, home });
+        if (manifest === undefined) continue;
+        for (const region of regions) if (region !== home) await waitForManifestCopy(world, { manifest, region });
+      }
     }
   } finally {
     Object.assign(elasticache.delays, originalDelays[0]);

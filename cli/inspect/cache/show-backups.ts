@@ -1,5 +1,6 @@
+import { listBackupEntries } from '../../../functions/contract/default-backups.ts';
 import { type Connection, openSession } from '../../aws/session.ts';
-import { resolveCache } from '../../config/datastores.ts';
+import { resolveBackups } from '../../config/datastores.ts';
 import { assertValidCredentials, explainFailure, warnAboutFailedReads } from '../../output/failure.ts';
 import { terminal } from '../../output/terminal.ts';
 import { buildBackupList, formatBackupListLines, formatExpiryWarning } from './backup-list.ts';
@@ -8,9 +9,9 @@ import { listStoredBackups } from './list-stored-backups.ts';
 /** Lists the backups of one cache or of all caches. Returns the exit status. */
 export const showBackups = async (connection: Connection, cacheName: string | undefined): Promise<number> => {
   const session = await openSession(connection);
-  const allCaches = Object.entries(session.config.backups ?? {});
+  const allCaches = listBackupEntries(session.config);
   const caches =
-    cacheName === undefined && allCaches.length > 0 ? allCaches : [resolveCache(session.config, cacheName)];
+    cacheName === undefined && allCaches.length > 0 ? allCaches : [resolveBackups(session.config, cacheName)];
   const listings = await Promise.all(
     caches.map(async (cacheEntry) => ({ named: cacheEntry, stored: await listStoredBackups(session, cacheEntry) })),
   );

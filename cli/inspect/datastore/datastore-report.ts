@@ -17,6 +17,7 @@ import { describeRunningGameDay } from '../../runs/running-game-day.ts';
 import { buildUnreadNote, listBackgroundReadNotes, toGroupCode } from '../status/notes.ts';
 import type { StatusReport } from '../status/report.ts';
 import { buildStatusReport } from '../status/report.ts';
+import { listBackupSteps } from './backup-status.ts';
 import { evaluateDatastoreClients, getHighestPublished, listSelfReportedPrimaries } from './clients.ts';
 import { collectStatusFacts } from './facts.ts';
 import { findNextStep } from './next-step.ts';
@@ -41,7 +42,7 @@ export const buildDatastoreReport = (status: Status, options: PrintOptions): Sta
         buildUnreadNote(source, regions.filter(({ region }) => region === source).flatMap(listRegionReads)),
       ),
     ],
-    steps: [findNextStep(status, options) ?? []].flat(),
+    steps: [findNextStep(status, options) ?? [], listBackupSteps(status)].flat(),
     tasks: listRemaining(toRecoveryFacts(status)),
   };
   const inUse = getHighestPublished(regions)?.primaryRegion;

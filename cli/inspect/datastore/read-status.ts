@@ -13,12 +13,14 @@ import type { CallResult } from '../../../functions/views.ts';
 import { readDnsTarget } from '../../aws/dns-target.ts';
 import type { Session } from '../../aws/session.ts';
 import { getAdapter } from '../../aws/shared.ts';
+import type { NamedDatastore } from '../../config/datastores.ts';
 import { type RunningGameDay, readGameDay } from '../../runs/running-game-day.ts';
 import type { PagerFailure } from '../readiness/pager-topic.ts';
 import { evaluateServiceStates, readServices } from '../services/read-services.ts';
 import { getServiceLayout, type ServiceLayout } from '../services/service-layout.ts';
 import type { BackgroundRead } from '../status/notes.ts';
 import type { WritesNote } from '../status/recent-writes.ts';
+import { type DefaultBackups, readDefaultBackups } from './default-backups.ts';
 import { type FlagStatus, readFlag } from './flag-status.ts';
 import { readPrimaryWrites } from './primary-writes.ts';
 import { type RegionStatus, readRegion, withDeployedProfile } from './read-region.ts';
@@ -43,6 +45,8 @@ export interface Status {
   readonly layout?: ServiceLayout;
   /** Only `gdf status` sets this, from one read for all caches. */
   readonly pagerFailures?: readonly PagerFailure[];
+  /** Only `gdf status` and `gdf ready` set this. */
+  readonly backups?: DefaultBackups | undefined;
   /** The last primary change in the journals, or the Region that recorded it if that Region is not responding. */
   readonly lastChange: Intent | { readonly unreadIn: Region } | undefined;
 }
@@ -80,6 +84,15 @@ export const readStatus = async (session: Session, name: string, datastoreConfig
     lastChange: findLastChange(regions),
     recentWrites: await readPrimaryWrites(session, datastore, regions),
   };
+};
+
+/** Like `readStatus`, with the datastore's default backups. */
+export const readStatusWithBackups = async (session: Session, [name, datastore]: NamedDatastore): Promise<Status> => {
+  const [status, backups] = await Promise.all([
+    readStatus(session, name, datastore),
+    readDefaultBackups(session, name),
+  ]);
+  return { ...status, backups };
 };
 
 const readClientAlarm = async (session: Session, alarm: Datastore['clientAlarms'][number]) => {

@@ -10,6 +10,7 @@ import { selectNotes } from '../../output/notes.ts';
 import { columns, formatCompactTime, indented, type Line, type Piece, table, warning } from '../../output/text.ts';
 import { formatServiceLines } from '../services/service-status.ts';
 import { formatHeadline, formatHeadlineNotes } from '../status/report.ts';
+import { formatLastBackupCell } from './backup-status.ts';
 import { listSelfReportedPrimaries } from './clients.ts';
 import {
   buildDatastoreReport,
@@ -47,6 +48,7 @@ export const formatDatastoreStatus = (status: Status, options: PrintOptions): re
     ...buildFlagRow(status),
     ...buildSwitchRows(status),
     ['last change', describeLastChange(status)],
+    ...(status.backups ? [['last good backup', formatLastBackupCell(status.backups, status.readAt)]] : []),
     ...buildCooldownRow(status),
     ...buildInProgressRows(status),
     ...buildProblemRows(status, options),

@@ -55,7 +55,7 @@ export const formatServicesCell = (
 };
 
 /** The Region that would take over. */
-export const formatStandbyCell = (status: Status): Piece => {
+const formatStandbyCell = (status: Status): Piece => {
   const { standby } = findStandby(status);
   const latestEndpoint = getHighestPublished(status.regions);
   if (latestEndpoint?.separated) return warning('none');
@@ -65,6 +65,17 @@ export const formatStandbyCell = (status: Status): Piece => {
     ({ group, state: reconcileState }) => group.outcome === 'answered' && reconcileState.outcome === 'answered',
   );
   return warning(wereAllRead ? 'none' : 'unknown');
+};
+
+/** The Region that would take over, and the age of the last good default backup. */
+export const formatFallbackCell = (status: Status): Piece => {
+  const standby = formatStandbyCell(status);
+  if (!status.backups) return standby;
+  const { lastGood, unread } = status.backups;
+  // A problem with the standby comes first, and the table has no room for both.
+  if (typeof standby !== 'string') return standby;
+  if (lastGood) return `${standby}; backup, ${formatDuration(status.readAt - Date.parse(lastGood.dataFrom))}`;
+  return unread.length > 0 ? standby : warning(`${standby}; no backup`);
 };
 
 /**

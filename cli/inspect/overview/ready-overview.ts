@@ -18,6 +18,7 @@ import {
   listExpiryNotes,
 } from '../cache/cache-readiness.ts';
 import type { CacheState } from '../cache/read-cache.ts';
+import { listBackupReadiness, listBackupRows } from '../datastore/backup-status.ts';
 import {
   buildReadinessRow,
   findAdditionalStep,
@@ -31,7 +32,7 @@ import type { Finding, Row } from '../readiness/rows.ts';
 import { buildServiceReadinessRow, type ServiceReadiness } from '../services/service-readiness.ts';
 import type { NextStep } from '../status/steps.ts';
 import { toStepNote } from '../status/steps.ts';
-import { findRestoreTargetRegion, formatBackupCell, formatStandbyCell } from './cells.ts';
+import { findRestoreTargetRegion, formatBackupCell, formatFallbackCell } from './cells.ts';
 import {
   buildSparseTable,
   type Cells,
@@ -123,10 +124,17 @@ const buildDatastoreEntry = (status: Status, session: PrintSession): ReadyEntry 
     name: status.name,
     kind: 'datastore',
     cells: {
-      READY: entries.every((item) => isReady(item, status.readAt)) ? readyCell : notReadyCell,
-      FALLBACK: formatStandbyCell(status),
+      READY:
+        entries.every((item) => isReady(item, status.readAt)) &&
+        listBackupReadiness(status).every((item) => item.isReady)
+          ? readyCell
+          : notReadyCell,
+      FALLBACK: formatFallbackCell(status),
     },
-    checks: entries.map((item) => ({ ...item, findings: [], ...buildReadinessRow(session, item) })),
+    checks: [
+      ...entries.map((item) => ({ ...item, findings: [], ...buildReadinessRow(session, item) })),
+      ...listBackupRows(status),
+    ],
     isInOutage: isInOutage(status),
     step,
   };

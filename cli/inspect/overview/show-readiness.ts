@@ -13,6 +13,7 @@ import {
 import { withGroupFindings } from '../cache/group-findings.ts';
 import { type CacheState, selectDatastoresAndCaches } from '../cache/read-cache.ts';
 import { readCaches } from '../cache/read-caches.ts';
+import { listBackupReadiness, listBackupRows, summariseBackupReadiness } from '../datastore/backup-status.ts';
 import {
   formatCurrentStatusLines,
   formatReadinessLines,
@@ -20,7 +21,7 @@ import {
   listRegionReadiness,
   summariseReadiness,
 } from '../datastore/datastore-readiness.ts';
-import { readStatus, type Status } from '../datastore/read-status.ts';
+import { readStatusWithBackups, type Status } from '../datastore/read-status.ts';
 import { buildPagerRow, listPagerReadiness, readPagerFailures, withPagerSummary } from '../readiness/pager-topic.ts';
 import { formatConclusionLine, formatRowLines } from '../readiness/rows.ts';
 import { buildServiceReadinessRow, readServiceReadiness, withServiceSummary } from '../services/service-readiness.ts';
@@ -35,7 +36,7 @@ import { formatReadyOverview, type ReadinessData } from './ready-overview.ts';
 export const showReadiness = async (connection: Connection, name: string | undefined): Promise<number> => {
   const session = await openSession(connection);
   const { datastores, caches } = selectDatastoresAndCaches(session.config, name);
-  const reads = datastores.map(([item, datastore]) => readStatus(session, item, datastore));
+  const reads = datastores.map((entry) => readStatusWithBackups(session, entry));
   const selected = [...datastores, ...caches];
   const [statuses, { states: cacheStates, failures }, services, pagerFailures] = await Promise.all([
     Promise.all(reads),
@@ -47,11 +48,13 @@ export const showReadiness = async (connection: Connection, name: string | undef
     readPagerFailures(session, selected),
   ]);
   const datastoreResults = statuses.flatMap((status) => listRegionReadiness(session, status));
+  const backupResults = statuses.flatMap(listBackupReadiness);
   const cacheResults = cacheStates.flatMap(evaluateCacheReadiness);
   const pagerResults = listPagerReadiness(pagerFailures, selected);
   const [isJson, isOverview] = [connection.output === 'json', statuses.length + cacheStates.length > 1];
   const format = isOverview ? formatReadyOverview : formatDetailLines;
-  if (isJson) terminal.printData([...datastoreResults, ...cacheResults, ...services, ...pagerResults]);
+  if (isJson)
+    terminal.printData([...datastoreResults, ...backupResults, ...cacheResults, ...services, ...pagerResults]);
   else terminal.print(...format({ datastores: statuses, caches: cacheStates, services, pagerFailures }, session));
   terminal.printMessage(
     ...failures,
@@ -59,11 +62,15 @@ export const showReadiness = async (connection: Connection, name: string | undef
     ...statuses.flatMap(getDatastoreSettingWarnings),
   );
   const conclusions = withServiceSummary(
-    [...summariseReadiness(datastoreResults), ...summariseCacheReadiness(cacheResults)],
+    [
+      ...summariseReadiness(datastoreResults),
+      ...summariseBackupReadiness(backupResults),
+      ...summariseCacheReadiness(cacheResults),
+    ],
     services,
   );
   if (!isJson) terminal.print(...withPagerSummary(conclusions, pagerFailures).map(formatConclusionLine));
-  const hasBlocker = [...cacheResults, ...services, ...pagerResults].some((item) => !item.isReady);
+  const hasBlocker = [...backupResults, ...cacheResults, ...services, ...pagerResults].some((item) => !item.isReady);
   if (hasBlocker || !datastoreResults.every((item) => isReady(item, Date.now()))) return 1;
   if (isOverview && !isJson && cacheStates.some(findCacheOutage)) terminal.print(ignoredOutageWarning);
   return 0;
@@ -80,6 +87,7 @@ const formatDetailLines = (
   ...datastores
     .flatMap((item) => listRegionReadiness(session, item))
     .flatMap((item) => formatReadinessLines(session, item)),
+  ...datastores.flatMap(listBackupRows).flatMap((row) => formatRowLines(session, row)),
   ...caches
     .flatMap(evaluateCacheReadiness)
     .flatMap((readiness) => formatRowLines(session, buildCacheReadinessRow(session, { readiness, now: new Date() }))),

@@ -10,7 +10,7 @@ import { canAllWrite } from '../datastore/clients.ts';
 import { isLagCurrent } from '../datastore/lag.ts';
 import { listOpenProblems } from '../datastore/open-problems.ts';
 import { getReportedRole, listRegionReads, type RegionStatus } from '../datastore/read-region.ts';
-import { readStatus, type Status } from '../datastore/read-status.ts';
+import { readStatusWithBackups, type Status } from '../datastore/read-status.ts';
 import { formatDatastoreStatus } from '../datastore/status-lines.ts';
 import { readPagerFailures, selectPagerFailures, toPagerJson } from '../readiness/pager-topic.ts';
 import { hasSplitIncident, hasStrandedIncident } from '../services/service-layout.ts';
@@ -31,7 +31,7 @@ export const showStatus = async (
   const { datastores, caches } = selectDatastoresAndCaches(session.config, name);
   return async () => {
     const [datastoreReads, { states: cacheReads, failures }, pagerFailures] = await Promise.all([
-      Promise.all(datastores.map(([item, datastore]) => readStatus(session, item, datastore))),
+      Promise.all(datastores.map((entry) => readStatusWithBackups(session, entry))),
       readCaches(session, caches),
       readPagerFailures(session, [...datastores, ...caches]),
     ]);
@@ -97,6 +97,10 @@ const toStatusJson = (status: Status) => {
     record: record && (record.outcome === 'answered' ? record : { outcome: record.outcome, detail: record.detail }),
     flag: status.flag,
     lastChange,
+    lastGoodBackup: status.backups?.lastGood && {
+      backup: status.backups.lastGood.backup,
+      dataFrom: status.backups.lastGood.dataFrom,
+    },
     problems: listOpenProblems(status).map(({ section: _, severity: __, ...problem }) => problem),
   };
 };

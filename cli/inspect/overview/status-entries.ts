@@ -18,7 +18,7 @@ import { collectStatusFacts } from '../datastore/facts.ts';
 import type { Status } from '../datastore/read-status.ts';
 import { hasStrandedIncident } from '../services/service-layout.ts';
 import type { StatusReport } from '../status/report.ts';
-import { formatBackupCell, formatServicesCell, formatStandbyCell, formatWritesCell } from './cells.ts';
+import { formatBackupCell, formatFallbackCell, formatServicesCell, formatWritesCell } from './cells.ts';
 import type { Cells } from './frame.ts';
 
 /** Builds the row of one datastore or cache in the `gdf status` overview. Every function in this file is pure. */
@@ -51,7 +51,7 @@ export const buildDatastoreStatusEntry = (status: Status, options: PrintOptions)
       WRITES: isAtRisk ? danger('AT RISK') : formatWritesCell(report.headline, { outage, now }),
       // The roles are unknown during an outage.
       REGION: getHighestPublished(regions)?.primaryRegion ?? warning('unknown'),
-      FALLBACK: formatStandbyCell(status),
+      FALLBACK: formatFallbackCell(status),
       SERVICES: formatServicesCell(services, hasStrandedIncident(status)),
     },
     isEligibleForAll: facts.regionsAwaitingApproval.length > 0,

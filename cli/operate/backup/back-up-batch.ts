@@ -4,7 +4,7 @@ import { toSentence } from '../../../functions/shared/sentence.ts';
 import { pluralise } from '../../../report/format.ts';
 import { mapThrottled } from '../../aws/concurrency.ts';
 import { type ChangeOptions, openSession, type Session } from '../../aws/session.ts';
-import { selectCaches } from '../../config/datastores.ts';
+import { allBackups, selectCaches } from '../../config/datastores.ts';
 import { gdf } from '../../output/programs.ts';
 import { terminal } from '../../output/terminal.ts';
 import { indented, type Line, table } from '../../output/text.ts';
@@ -52,7 +52,7 @@ export const backUpBatch = async (options: BatchOptions): Promise<number> => {
   const isJson = session.output === 'json';
   const plans = await mapThrottled(
     session,
-    { items: selectCaches(session.config, options), ms: 100 },
+    { items: selectCaches(session.config, options, allBackups), ms: 100 },
     async (entry) => ({
       cache: entry[0],
       region: (await readBackupRegion(session, entry)) ?? entry[1].home,

@@ -14,7 +14,7 @@ import { readRegionParameter } from '../../../functions/state/io/read-published.
 import { pluralise } from '../../../report/format.ts';
 import { pause } from '../../aws/concurrency.ts';
 import { type ChangeOptions, openSession, type Session } from '../../aws/session.ts';
-import { resolveSingleCache } from '../../config/datastores.ts';
+import { allBackups, resolveSingleCache } from '../../config/datastores.ts';
 import { findActiveRegionName, readParameters } from '../../inspect/cache/read-cache.ts';
 import { requireRegionOf } from '../../output/require-one-of.ts';
 import { terminal } from '../../output/terminal.ts';
@@ -44,7 +44,10 @@ export const backupWorkflow: Workflow = {
     const report = parseLenient(BackupReport, run.end.output);
     if (!report) return buildFailedRunPage(session, run, 'Backups');
     const state = parseLenient(BackupState, run.state) ?? {};
-    return withFailureAdvice(buildBackupPage(report, run.arn), { state, config: session.config });
+    return withFailureAdvice(buildBackupPage(report, { config: session.config, execution: run.arn }), {
+      state,
+      config: session.config,
+    });
   },
 };
 
@@ -54,7 +57,7 @@ export const backUpCache = async (
   cacheName: string | undefined,
 ): Promise<number> => {
   const session = await openSession(options);
-  const namedCache = resolveSingleCache(session.config, cacheName);
+  const namedCache = resolveSingleCache(session.config, cacheName, allBackups);
   const [cache, { home, replicationGroups }] = namedCache;
   const backupRegion = await readBackupRegion(session, namedCache);
   const requestedRegion = options.region ?? backupRegion ?? home;

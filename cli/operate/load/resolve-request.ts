@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { resolveCache } from '../../config/datastores.ts';
+import { resolveBackups } from '../../config/datastores.ts';
 import { keepUsageError, UsageError } from '../../output/usage-error.ts';
 import { findLocalFile } from './files.ts';
 import type { Destination, LoadOptions, Source } from './request.ts';
@@ -35,7 +35,7 @@ export const resolveRequest = async (
     import('./find-backup.ts'),
   ]);
   const session = await openSession(options);
-  const namedCache = resolveCache(session.config, cache);
+  const namedCache = resolveBackups(session.config, cache);
   const destination = server ?? (await findCache(session, { ...options, namedCache, tunnel }).catch(keepUsageError));
   const preferredRegion =
     (destination instanceof UsageError ? undefined : destination.cache?.region) ?? namedCache[1].home;

@@ -1,4 +1,5 @@
 import { findBackedUpDatastore } from '../../../functions/contract/backup-clusters.ts';
+import { listBackupEntries } from '../../../functions/contract/default-backups.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { mapWithConcurrency } from '../../aws/concurrency.ts';
@@ -34,7 +35,7 @@ export const checkDeployment = async (
 ): Promise<readonly CheckResult[]> => {
   const { config } = session;
   const deployedAt = getTime(session);
-  const caches = Object.entries(config.backups ?? {});
+  const caches = listBackupEntries(config);
   // The backups of a datastore have no endpoint of their own.
   const published = caches.filter(([, cache]) => findBackedUpDatastore(config, cache) === undefined);
   const run = createRunner(session);

@@ -1,5 +1,6 @@
 import { parseIntervalMs } from '../../../functions/contract/backups.ts';
 import type { Config } from '../../../functions/contract/config.ts';
+import { listBackupEntries } from '../../../functions/contract/default-backups.ts';
 import { dayMs, hourMs } from '../../../functions/shared/time.ts';
 import { pluralise } from '../../../report/format.ts';
 import { UsageError } from '../../output/usage-error.ts';
@@ -70,11 +71,11 @@ const checkDroppedClusters = ({ config, droppedClusters, remove }: PlanRequest):
   );
 };
 
-const checkRetention = (states: readonly StackState[], { backups = {} }: Config): readonly string[] =>
-  Object.entries(backups).flatMap(([name, { keep, every }]) => {
+const checkRetention = (states: readonly StackState[], config: Config): readonly string[] =>
+  listBackupEntries(config).flatMap(([name, { keep, every }]) => {
     const retentionMs = keep * parseIntervalMs(every);
     const isShorter = states
-      .flatMap(({ deployedConfig }) => Object.entries(deployedConfig?.backups ?? {}))
+      .flatMap(({ deployedConfig }) => (deployedConfig ? listBackupEntries(deployedConfig) : []))
       .some(([oldName, old]) => oldName === name && retentionMs < old.keep * parseIntervalMs(old.every));
     // The configuration that the imported backups were taken with is gone.
     if (!isShorter && states.every(({ retainedBuckets }) => retainedBuckets.length === 0)) return [];
@@ -82,14 +83,16 @@ const checkRetention = (states: readonly StackState[], { backups = {} }: Config)
     return `Backups of ${name} that are older than ${age} will be deleted, except for the latest ${keep}.`;
   });
 
-const checkUnreadableConfigs = (states: readonly StackState[], { backups }: Config): readonly string[] => {
+const checkUnreadableConfigs = (states: readonly StackState[], config: Config): readonly string[] => {
   const unreadable = states.filter(({ configError }) => configError !== undefined);
   if (unreadable.length === 0) return [];
   const dropped = unreadable.flatMap(listDroppedClaims).map(({ id, region }) => `${id} in ${region}`);
   return [
     ...unreadable.map(({ name, configError }) => `Unknown which settings change in ${name}: ${configError}.`),
     ...(dropped.length > 0 ? [`The file no longer has these deployed clusters: ${dropped.join(', ')}.`] : []),
-    ...(backups ? ['Check keep and every yourself, because lowering either deletes backups.'] : []),
+    ...(listBackupEntries(config).length > 0
+      ? ['Check keep and every yourself, because lowering either deletes backups.']
+      : []),
   ];
 };
 

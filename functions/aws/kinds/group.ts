@@ -97,6 +97,7 @@ const toMemberView = (group: ReplicationGroup): MemberView => {
     ...(group.MultiAZ && { isMultiAz: group.MultiAZ === 'enabled' }),
     ...(group.TransitEncryptionMode === 'preferred' && { isTlsOptional: true }),
     ...(group.AuthTokenEnabled && { hasAuthToken: true }),
+    ...(group.DataTiering === 'enabled' && { hasDataTiering: true }),
     ...(group.UserGroupIds?.[0] !== undefined && { userGroups: group.UserGroupIds }),
     nodes: group.MemberClusters ?? [],
   };

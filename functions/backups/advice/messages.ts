@@ -59,9 +59,9 @@ export const formatReplacedClusterHint = (
 };
 
 /** A queue that has drained its backlog looks like a cache that has lost its keys. */
-export const formatDrainedQueueHints = (name: string): readonly string[] => [
+export const formatDrainedQueueHints = (settingsPath: string): readonly string[] => [
   'If the cache is a queue that has drained, restoring the older backup will rerun completed jobs.',
-  `If it is normal for this cache to shrink this much, set backups.${name}.flushedOnPurpose.`,
+  `If it is normal for this cache to shrink this much, set ${settingsPath}.flushedOnPurpose.`,
 ];
 
 /** Explains a `WatchCaches` problem and what to do about it. The problem's name may end with the affected Region. */

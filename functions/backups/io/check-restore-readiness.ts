@@ -7,6 +7,7 @@ import {
   listClusterIdsInRegion,
 } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
+import { isLoadOnly, isMeasuredInRegion } from '../../contract/default-backups.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
 import { metrics } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
@@ -43,6 +44,7 @@ import { getScaledUpNodeType, listRetiredTypeWarnings } from '../restore/warning
 import { listClusterFindings } from '../situation/readiness.ts';
 import { buildSituation, toActiveCluster } from '../situation/situation.ts';
 import { markUnreported } from '../situation/slots.ts';
+import { explainMissingBackups } from './check-default-backups.ts';
 import { archiveRestoreRecords } from './lineage.ts';
 import { readBackups } from './read-backups.ts';
 import { checkRestorePassword, findRestoreBlockers } from './read-prerequisites.ts';
@@ -117,9 +119,9 @@ export const checkRestoreReadiness = async (
     reusableCheck
       ? undefined
       : runHourlyCheck(ports, settings, { ...cacheEntry, parameter, inUse: isCopy ? undefined : inUse, previous }),
-    checkRecoveryRegion(ports, settings, { ...cacheEntry, published }),
+    isLoadOnly(cache) ? [] : checkRecoveryRegion(ports, settings, { ...cacheEntry, published }),
     // Without a spare, a restore cannot run in the same Region as the active cluster.
-    inUse.region === region && getSpareId(cache, region) === undefined
+    isLoadOnly(cache) || (inUse.region === region && getSpareId(cache, region) === undefined)
       ? []
       : checkRestorePassword(ports, { localRegion: region, name, cache }, inUse),
   ]);
@@ -180,7 +182,7 @@ const runHourlyCheck = async (
 ) => {
   const { region } = settings;
   const restore = cache.restore[region];
-  if (!restore) return { ageHours: undefined, findings: [] };
+  if (!isMeasuredInRegion(cache, region)) return { ageHours: undefined, findings: [] };
   const seenAt = ports.clock.now().toISOString();
   const [backupsResult, cluster, tests] = await Promise.all([
     attempt(() => readBackups(ports, settings, name)),
@@ -193,10 +195,15 @@ const runHourlyCheck = async (
     return { ageHours: undefined, findings: [buildDenialFinding('buckets', detail)] };
   }
   const backups = backupsResult.value;
+  const entry = getBackedUpEntry(settings, name);
+  const isFirstBackupDue = entry.kind === 'copy' && !restore && !backups.some((backup) => backup.manifest);
+  const explanation = isFirstBackupDue ? await explainMissingBackups(ports, settings, entry) : undefined;
+  if (explanation) return { ageHours: undefined, findings: explanation };
   const manifest = findLatestGoodBackup(markAbandonedClusterBackups(backups, parameter))?.manifest;
   const ageHours = manifest ? (ports.clock.now().getTime() - Date.parse(manifest.dataFrom)) / hourMs : noBackupHours;
   const value = { name: metrics.backupAge, value: ageHours, highResolution: false };
   ports.meter.record([value], { [metrics.dimension]: name });
+  if (!restore) return { ageHours, findings: [] };
   const state = cluster ? getLastKnownState(cluster, { check: previous, backups }) : {};
   const nodeType =
     manifest && getKindTraits(cache).hasNodes

@@ -170,7 +170,7 @@ const sendLossPage = async (
     at: Date.parse(loss.at),
     availability:
       isServed && hasUnconfirmedParameter(pass, state) ? markUnconfirmed(pass.availability) : pass.availability,
-    backups: { name, cache, backupRegion: localRegion, rollback },
+    backups: { name, cache, settingsPath: `backups.${name}`, backupRegion: localRegion, rollback },
   });
   const { outage } = await ports.journal.readIncident(name);
   if (!isServed || !outage || listPagesSinceEnd(outage).length === 0) return ports.pager.page(page);

@@ -141,7 +141,7 @@ const wordings = {
     ({ reason }) => `Newer backups were skipped: ${reason}.`,
   ),
   DrainedQueue: define({ severity: 'warning' }, { cache: text }, ({ cache }) =>
-    formatDrainedQueueHints(cache).join(' '),
+    formatDrainedQueueHints(`backups.${cache}`).join(' '),
   ),
   DeletedBackup: define(
     { severity: 'warning' },

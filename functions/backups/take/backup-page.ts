@@ -1,17 +1,28 @@
 import { advice } from '../../contract/advice.ts';
 import type { BackupReport, WrittenManifest } from '../../contract/backup-run.ts';
+import type { Config } from '../../contract/config.ts';
+import { findDefaultBackupOwner, getScheduleSettingsPath } from '../../contract/default-backups.ts';
 import { names } from '../../contract/names.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { formatDrainedQueueHints } from '../advice/messages.ts';
 
 /** The page for a failed or suspect backup. */
-export const buildBackupPage = (report: BackupReport, execution: string, writtenManifest?: WrittenManifest): Page => {
-  const { cache, region, outcome, reason, backup } = report;
+export const buildBackupPage = (
+  report: BackupReport,
+  {
+    config,
+    execution,
+    manifest: writtenManifest,
+  }: { readonly config: Config; readonly execution: string; readonly manifest?: WrittenManifest | undefined },
+): Page => {
+  const { region, outcome, reason, backup } = report;
+  // Users know a default entry by its datastore's name.
+  const cache = findDefaultBackupOwner(config, report.cache) ?? report.cache;
   const isSuspect = outcome === 'doubtful';
   return {
     kind: 'backup',
-    datastore: cache,
+    datastore: report.cache,
     region,
     headline: isSuspect ? 'suspect' : outcome,
     execution,
@@ -28,9 +39,9 @@ export const buildBackupPage = (report: BackupReport, execution: string, written
     facts: isSuspect
       ? [
           `${backup} is complete but suspect: ${reason}.`,
-          'Until you accept the current contents of the cache, a restore will use an older backup. The backup-age alarm will fire when that backup is too old.',
+          'Until you accept the current contents of the cache, a load or a restore will use an older backup. The backup-age alarm will fire when that backup is too old.',
           // A non-urgent suspect backup follows a key loss or a cutover, so a drained queue does not explain it.
-          ...(writtenManifest?.isQuiet ? [] : formatDrainedQueueHints(cache)),
+          ...(writtenManifest?.isQuiet ? [] : formatDrainedQueueHints(getScheduleSettingsPath(config, report.cache))),
           advice`To see how to load missing keys from a backup, run: ${gdfCommand('status', cache)}`,
           advice`To list the backups, run: ${gdfCommand('backups', cache)}`,
         ]

@@ -76,3 +76,7 @@ export const hasCurrentData = ({ role, isPublished, shards, now }: Member): bool
     heartbeat && now.getTime() - heartbeat.writtenAt < maxHeartbeatAgeMs;
   return shards.length > 0 && shards.every(hasRecentHeartbeat);
 };
+
+/** https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/data-tiering.html */
+export const describeDataTiering = (id: string): string =>
+  `${id} uses data tiering, so ElastiCache cannot export its backups`;

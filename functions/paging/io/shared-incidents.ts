@@ -1,3 +1,4 @@
+import { listDefaultBackups } from '../../contract/default-backups.ts';
 import type { Page } from '../../contract/page.ts';
 import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { Settings } from '../../contract/settings.ts';
@@ -44,7 +45,7 @@ export const shareIncidents = (
     find(symptom, await pager.listLeases().catch(logFailure));
   const findInOtherRegions = async (symptom: Symptom): Promise<SharedIncident | undefined> => {
     if (getScope(symptom) !== 'deployment') return undefined;
-    const entry = new Map(listConfiguredCaches(config)).get(symptom.cache);
+    const entry = new Map([...listConfiguredCaches(config), ...listDefaultBackups(config)]).get(symptom.cache);
     const otherRegions = Object.keys(entry?.replicationGroups ?? {}).filter((region) => region !== localRegion);
     const responses = otherRegions.map((region) => functions.listSharedIncidents(region).catch(logFailure));
     return find(symptom, (await Promise.all(responses)).flat());

@@ -3,6 +3,7 @@ import { type Advice, advice, gdf, joinAdvice, withStatement } from '../../contr
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Config } from '../../contract/config.ts';
+import { isLoadOnly } from '../../contract/default-backups.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import { isUrgentLoss } from '../../contract/lineage.ts';
 import type { PageRequest } from '../../contract/message.ts';
@@ -198,7 +199,7 @@ export const buildDataLossPage = (
   // A datastore's checks do not count its keys.
   const lostKeys = facts.isFullFlush && backups?.name === datastore ? 'all or nearly all of its keys' : 'keys';
   const lossKind = isCauseUnknown ? 'lost keys' : isFlush ? 'lost keys without a restart' : 'restarted with no data';
-  const rollback = backups && buildRollbackAdvice(backups, isFlush);
+  const rollback = backups && buildRollbackAdvice(backups, { datastore, isFlush });
   return {
     kind: 'emptied',
     datastore,
@@ -223,7 +224,7 @@ export const buildDataLossPage = (
     ],
     requests: rollback?.requests,
     runbookSections: ['An emptied cache', ...(rollback ? ['Go back to an earlier backup'] : [])],
-    // Many applications flush their cache on every deployment. Only `backups` has a setting that says so.
+    // Many applications flush their cache on every deployment. Without backups, no setting says so.
     opensIncident: backups ? isUrgentLoss(facts) : !isFlush,
     // With one dedup key, further flushes join the open incident.
     occasion: isFlush ? 'flush' : new Date(at).toISOString(),
@@ -242,6 +243,8 @@ const withCause = (text: string, isCauseUnknown: boolean | undefined): Advice =>
 export interface AffectedBackups {
   readonly name: string;
   readonly cache: BackedUpCache;
+  /** The place of its `flushedOnPurpose` in the configuration. */
+  readonly settingsPath: string;
   /** The Region that currently creates the backups. */
   readonly backupRegion: Region;
   /** Undefined if the sender cannot read the backups. */
@@ -257,9 +260,11 @@ export interface Rollback {
 }
 
 const buildRollbackAdvice = (
-  { name, backupRegion, rollback }: AffectedBackups,
-  isFlush: boolean | undefined,
+  { name: entryName, cache, settingsPath, backupRegion, rollback }: AffectedBackups,
+  { datastore, isFlush }: { readonly datastore: string; readonly isFlush: boolean | undefined },
 ): Pick<Page, 'action' | 'facts' | 'requests'> => {
+  // Users know a default entry by its datastore's name.
+  const name = isLoadOnly(cache) ? datastore : entryName;
   const showBackup = advice`To see the last good backup, run: ${gdfCommand('status', name)}`;
   const { facts = [showBackup, formatLoadOffer(name), ...loadCaveats], request, isUnrecoverable } = { ...rollback };
   return {
@@ -271,7 +276,7 @@ const buildRollbackAdvice = (
       isUnrecoverable
         ? advice`To list the backups, run: ${gdfCommand('backups', name)}`
         : 'The last good backup is retained. Later backups are marked as suspect until you decide, even if the cache fills up again.',
-      ...(isFlush ? [`If your application flushes the cache, set backups.${name}.flushedOnPurpose.`] : []),
+      ...(isFlush ? [`If your application flushes the cache, set ${settingsPath}.flushedOnPurpose.`] : []),
     ],
     requests: [
       ...(request ? [request] : []),

@@ -3,14 +3,17 @@ import { Alarm, Stats, TreatMissingData } from 'aws-cdk-lib/aws-cloudwatch';
 import type { IFunction } from 'aws-cdk-lib/aws-lambda';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import type { Construct } from 'constructs';
-import { type BackedUpCache, parseIntervalMs } from '../../../functions/contract/backups.ts';
+import { getRecoveryRegion } from '../../../functions/contract/backup-clusters.ts';
+import { parseIntervalMs } from '../../../functions/contract/backups.ts';
+import { isLoadOnly, isMeasuredInRegion } from '../../../functions/contract/default-backups.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { metrics, names } from '../../../functions/contract/names.ts';
+import { listLocalBackups, type RegionContext } from '../region-context.ts';
 import { buildAlarmDescription, createCacheMetric, type Paging, perMinute } from './common.ts';
 import { getBackupAgeAlarmAdvice, operationalAlarmAdvice } from './descriptions.ts';
 
-interface BackupAlarmProps extends Paging {
-  readonly caches: readonly (readonly [string, BackedUpCache])[];
+interface BackupAlarmProps extends Pick<Paging, 'page'> {
+  readonly context: RegionContext;
   /** The `MeasureBackups` function. */
   readonly measure: IFunction;
 }
@@ -23,9 +26,15 @@ interface BackupAlarmProps extends Paging {
  * covers a function that is not running. `backups-unmeasured` covers a function that is failing for another cache.
  */
 export const addBackupAgeAlarms = (scope: Construct, props: BackupAlarmProps): void => {
-  const { caches, page, config } = props;
-  const isGrouped = config.pager && caches.length > 1;
-  for (const [index, [name, { every }]] of caches.entries()) {
+  const { context, page } = props;
+  const { config, region } = context;
+  const caches = listLocalBackups(context).filter(([, cache]) => isMeasuredInRegion(cache, region));
+  // Every member measures a datastore's backups, and one alarm opens the incident. A secondary's covers replication too.
+  const urgent = caches.filter(([, cache]) => !isLoadOnly(cache) || getRecoveryRegion(cache) === region);
+  const isGrouped = config.pager && urgent.length > 1;
+  for (const entry of caches) {
+    const [name, { every }] = entry;
+    const index = urgent.indexOf(entry);
     const alarm = new Alarm(scope, `Age-${name}`, {
       alarmName: names.backupAgeAlarm(name),
       alarmDescription: buildAlarmDescription(config, {
@@ -38,13 +47,16 @@ export const addBackupAgeAlarms = (scope: Construct, props: BackupAlarmProps): v
       datapointsToAlarm: 3,
       treatMissingData: TreatMissingData.MISSING,
     });
-    page(alarm, { withoutData: isGrouped && index > 0 ? 'quiet' : true });
+    page(alarm, { withoutData: isGrouped && index > 0 ? 'quiet' : true, isQuiet: index < 0 });
   }
   if (isGrouped) addUnmeasuredAlarm(scope, props);
 };
 
 /** A failed measurement is retried every five minutes, and each of those invocations fails. */
-const addUnmeasuredAlarm = (scope: Construct, { measure: measureFunction, page, config }: BackupAlarmProps): void => {
+const addUnmeasuredAlarm = (
+  scope: Construct,
+  { measure: measureFunction, page, context: { config } }: BackupAlarmProps,
+): void => {
   const alarmKey = 'backups-unmeasured';
   const alarm = new Alarm(scope, 'Unmeasured', {
     alarmName: deploymentNames(config).operationAlarm(alarmKey),
@@ -63,15 +75,17 @@ const addUnmeasuredAlarm = (scope: Construct, { measure: measureFunction, page, 
  * `backups-unreported` and `restores-unreported` also notify the pager and chat.
  */
 export const addUnreportedAlarms = (
-  scope: Construct & Readonly<Record<'backup' | 'restore', StateMachine>>,
+  scope: Construct & Readonly<Record<'backup' | 'restore', StateMachine | undefined>>,
   { page, config }: Paging,
 ): void => {
   for (const workflow of ['backup', 'restore'] as const) {
+    const stateMachine = scope[workflow];
+    if (!stateMachine) continue;
     const alarmKey = `${workflow}s-unreported` as const;
     const alarm = new Alarm(scope, `Unreported-${workflow}`, {
       alarmName: deploymentNames(config).operationAlarm(alarmKey),
       alarmDescription: buildAlarmDescription(config, { section: alarmKey, advice: operationalAlarmAdvice[alarmKey] }),
-      metric: scope[workflow].metricFailed(perMinute),
+      metric: stateMachine.metricFailed(perMinute),
       threshold: 1,
       evaluationPeriods: 1,
       treatMissingData: TreatMissingData.NOT_BREACHING,

@@ -11,6 +11,8 @@ import type { Topics } from '../topic.ts';
 type AddPageActions = (alarm: AlarmBase, when?: PageOptions) => void;
 
 interface PageOptions {
+  /** Sends no state to the pager. */
+  readonly isQuiet?: boolean;
   /** Also pages when the alarm has no data. With `quiet`, that state is not sent to the pager. */
   readonly withoutData?: true | 'quiet';
   /**
@@ -32,8 +34,8 @@ export type DelayPaging = (alarm: AlarmBase, state: PagedState) => void;
  */
 export const createPageAction =
   ({ plain, pager, chat }: Partial<Topics>, delay?: DelayPaging): AddPageActions =>
-  (alarm, { withoutData, stoppedIn } = {}) => {
-    const sendsToPager = !(alarm instanceof CompositeAlarm);
+  (alarm, { isQuiet, withoutData, stoppedIn } = {}) => {
+    const sendsToPager = !isQuiet && !(alarm instanceof CompositeAlarm);
     const getPagerTopic = (state: PagedState) => (sendsToPager && state !== stoppedIn ? pager : undefined);
     const toActions = (...topics: (ITopic | undefined)[]) =>
       topics.flatMap((topic) => (topic ? new SnsAction(topic) : []));

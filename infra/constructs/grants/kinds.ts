@@ -1,7 +1,7 @@
 import { type Cluster, listClusterIdsInRegion } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { getClusterKind } from '../../../functions/contract/kinds.ts';
-import { createArnBuilder, listLocalCaches, type RegionContext } from '../region-context.ts';
+import { createArnBuilder, listLocalBackups, type RegionContext } from '../region-context.ts';
 import type { Statement } from './grant.ts';
 
 /**
@@ -13,7 +13,7 @@ export const isServerless = ({ kind }: BackedUpCache): boolean => kind === 'serv
 
 /** Lists the cluster IDs that the caches can have in this Region. */
 export const listRegionClusters = (context: RegionContext): readonly Cluster[] =>
-  listLocalCaches(context).flatMap(([, cache]) =>
+  listLocalBackups(context).flatMap(([, cache]) =>
     listClusterIdsInRegion(cache, context.region).map((id) => ({ region: context.region, id })),
   );
 

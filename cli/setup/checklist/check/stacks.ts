@@ -1,5 +1,6 @@
 import { CloudFormationClient } from '@aws-sdk/client-cloudformation';
 import type { Config } from '../../../../functions/contract/config.ts';
+import { listBackupEntries } from '../../../../functions/contract/default-backups.ts';
 import { deploymentNames } from '../../../../functions/contract/deployment.ts';
 import type { Region } from '../../../../functions/contract/region.ts';
 import { getTakeover } from '../../../../functions/contract/takeover.ts';
@@ -43,7 +44,7 @@ export const checkStacks = async (
 export const listExpectedStacks = (config: Config): readonly ExpectedStack[] =>
   Object.entries({
     '': config.regions,
-    'copies-': Object.values(config.backups ?? {}).flatMap(({ replicationGroups }) => Object.keys(replicationGroups)),
+    'copies-': listBackupEntries(config).flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups)),
     'witness-': [config.witness ?? []].flat(),
     'takeover-': Object.values(config.datastores).flatMap((datastore) => getTakeover(datastore)?.region ?? []),
   }).flatMap(([kind, regions]) =>

@@ -1,0 +1,125 @@
+import { formatRestoreFinding } from '../../../functions/backups/checks/findings.ts';
+import { describeRollbackBackup } from '../../../functions/backups/situation/key-loss.ts';
+import { type Advice, advice } from '../../../functions/contract/advice.ts';
+import { parseIntervalMs } from '../../../functions/contract/backups.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { formatLoadOffer } from '../../../functions/paging/pages/lines.ts';
+import { isBlocking } from '../../../functions/problems/problem.ts';
+import { formatDateTime, formatDuration } from '../../../functions/shared/time.ts';
+import { danger, type Piece, warning } from '../../output/text.ts';
+import type { Conclusion, LastCheck, Row } from '../readiness/rows.ts';
+import type { NextStep } from '../status/steps.ts';
+import type { DefaultBackups } from './default-backups.ts';
+import type { Status } from './read-status.ts';
+
+/** What `gdf status` and `gdf ready` say about a datastore's default backups. Every function in this file is pure. */
+
+type BackupStatus = Pick<Status, 'name' | 'backups' | 'readAt'>;
+
+export const formatLastBackupCell = ({ lastGood, unread }: DefaultBackups, now: number): Piece => {
+  if (lastGood) return `${formatDuration(now - Date.parse(lastGood.dataFrom))} old`;
+  return unread.length > 0 ? warning('unknown') : danger('none');
+};
+
+export const listBackupSteps = (status: BackupStatus): readonly NextStep[] => {
+  const { name, backups, readAt } = status;
+  if (!backups) return [];
+  const { loss, lastGood } = backups;
+  if (!loss) {
+    const text = backups.unread.length > 0 ? undefined : describeMissingBackup(backups, readAt);
+    // The first backup takes a while, and an outage must not be mistaken for a reason to take one.
+    return text && lastGood
+      ? [{ action: 'back up', severity: 'reminder', text: `${text}.`, command: offerBackup(name) }]
+      : [];
+  }
+  const accept = advice`If the data in the cache is correct, accept it: ${gdfCommand('backup', name, { accept: true })}`;
+  const describe = (when: string): string => `Keys were lost${when}, so new backups are suspect.`;
+  const backup = lastGood ? describeRollbackBackup(lastGood, new Date(readAt)) : 'No good backup was found.';
+  return [
+    {
+      action: 'decide',
+      severity: 'loss',
+      text: `${describe(` (detected at ${formatDateTime(loss.at)})`)} ${backup}`,
+      summary: describe(''),
+      command: lastGood ? formatLoadOffer(name, { backup: lastGood.backup }) : accept,
+      alternatives: lastGood ? [accept] : [],
+    },
+  ];
+};
+
+const offerBackup = (name: string): Advice => advice`To back it up now: ${gdfCommand('backup', name)}`;
+
+/** The age limit is that of the `backup-age` alarm. */
+const describeMissingBackup = ({ cache, lastGood, unread }: DefaultBackups, now: number): string | undefined => {
+  const caveat = unread.length > 0 ? `, but the backups in ${unread.join(' and ')} could not be read` : '';
+  if (!lastGood) return `No good backup was found${caveat}`;
+  const ageMs = now - Date.parse(lastGood.dataFrom);
+  return ageMs > 2 * parseIntervalMs(cache.every)
+    ? `The last good backup is ${formatDuration(ageMs)} old${caveat}`
+    : undefined;
+};
+
+/** The entry in `gdf ready --output json`. */
+export interface BackupReadiness extends LastCheck<{ readonly reason: string; readonly detail: string }> {
+  readonly backups: string;
+  readonly lastGoodBackup: string | undefined;
+  readonly isReady: boolean;
+}
+
+export const listBackupReadiness = ({ name, backups, readAt }: BackupStatus): readonly BackupReadiness[] => {
+  if (!backups) return [];
+  const stored = backups.findings
+    .filter(({ reason }) => reason !== 'NoBackup')
+    .map((finding) => ({
+      reason: finding.reason,
+      detail: formatRestoreFinding(finding),
+      isBlocking: isBlocking(finding),
+    }));
+  const missing = stored.some(({ reason }) => reason === 'CannotBackUp')
+    ? undefined
+    : describeMissingBackup(backups, readAt);
+  const findings = [...(missing ? [{ reason: 'NoBackup', detail: `${missing}.`, isBlocking: true }] : []), ...stored];
+  const isReady = backups.lastGood !== undefined && !findings.some((finding) => finding.isBlocking);
+  const region = backups.lastGood?.region ?? backups.cache.home;
+  const checkedAt = new Date(readAt).toISOString();
+  return [
+    {
+      datastore: name,
+      backups: backups.name,
+      region,
+      checkedAt,
+      lastGoodBackup: backups.lastGood?.backup,
+      findings,
+      isReady,
+    },
+  ];
+};
+
+export const listBackupRows = (status: BackupStatus): readonly (Row & Pick<LastCheck, 'region'>)[] =>
+  listBackupReadiness(status).map(({ region, lastGoodBackup, findings }) => ({
+    where: `${status.name} backups`,
+    region,
+    state: findings.length === 0 ? 'ready' : 'seeBelow',
+    text: lastGoodBackup ? `the last good one is ${lastGoodBackup}` : 'none',
+    findings: findings.map(({ reason, detail, isBlocking: blocks }) => ({
+      text: detail,
+      isBlocking: blocks,
+      // A new backup would be suspect until somebody has decided about the lost keys.
+      hints:
+        reason !== 'NoBackup'
+          ? []
+          : [
+              status.backups?.loss
+                ? advice`To decide about the lost keys: ${gdfCommand('status', status.name)}`
+                : offerBackup(status.name),
+            ],
+      section: reason,
+    })),
+  }));
+
+export const summariseBackupReadiness = (results: readonly BackupReadiness[]): readonly Conclusion[] => {
+  const names = results.flatMap(({ datastore, isReady }) => (isReady ? [] : datastore));
+  return names.length === 0
+    ? []
+    : [{ state: 'unready', text: `Not ready for a loss of keys: check the backups of ${names.join(', ')}.` }];
+};
