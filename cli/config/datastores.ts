@@ -68,7 +68,7 @@ export const resolveCache = (config: Config, requestedName: string | undefined):
   const loadOnly = listDatastoresWithDefaultBackup(config).map(([name]) => name);
   if (datastore === undefined ? entries.length === 0 && loadOnly.length > 0 : loadOnly.includes(datastore))
     throw new UsageError(
-      `a datastore's default backups are not restored to a new cluster. To add their keys to the running cache: ${gdf} load ${datastore ?? (loadOnly.length === 1 ? loadOnly[0] : 'NAME')}`,
+      `${datastore ?? loadOnly[0]} is a datastore, whose backups are loaded into the running cache: ${gdf} load ${datastore ?? loadOnly[0]}`,
     );
   if (requestedName !== undefined && entries.length > 0 && Object.hasOwn(config.datastores, requestedName))
     throw new UsageError(

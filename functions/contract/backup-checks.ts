@@ -47,7 +47,9 @@ const checkSharedClusters = (
       : `the datastore ${datastore}`;
   };
   return backups.flatMap(([name, cache], index) => {
-    const [first] = backups.slice(0, index).find(([, other]) => getSource(other) === getSource(cache)) ?? [];
+    const [first] =
+      backups.slice(0, index).find(([, other]) => other.kind === cache.kind && getSource(other) === getSource(cache)) ??
+      [];
     if (first === undefined || cache.replicationGroups[cache.home] === undefined) return [];
     return {
       path: ['backups', name, 'replicationGroups', cache.home],

@@ -154,11 +154,15 @@ export const updateShardState = (state: ShardState | undefined, reading: ShardRe
  */
 const recordKeyLoss = (
   state: ShardState,
-  { heartbeat, offset, keys = 0 }: ShardReading,
+  reading: ShardReading,
   now: number,
-): Pick<ShardState, 'emptiedAt' | 'flushedAt'> => {
+): Pick<ShardState, 'emptiedAt' | 'flushedAt' | 'heartbeatCount'> => {
+  const { heartbeat, offset, keys = 0 } = reading;
   const { heartbeatCount = 0, heartbeatStream = state.stream } = state;
   const isSameStream = offset?.stream === heartbeatStream;
+  // A primary that restarts empty and refuses writes never gets a new heartbeat. The count is reset, to report it once.
+  if (heartbeatCount > 0 && !isSameStream && hasCopiedEmptyPrimary(reading))
+    return { emptiedAt: now, heartbeatCount: 0 };
   // Immediately after a flush, the count is too low to drop by half.
   const restartedAfterFlush = heartbeat?.count === 1 && state.flushedAt !== undefined && offset && !isSameStream;
   if (!heartbeat || (heartbeat.count >= heartbeatCount / 2 && !restartedAfterFlush)) return {};
@@ -167,6 +171,10 @@ const recordKeyLoss = (
   if (!isSameStream || state.heartbeatStream === undefined) return { emptiedAt: now };
   return state.isWritable ? { flushedAt: now } : { flushedAt: now, emptiedAt: now };
 };
+
+/** A replica's link is up only once it has loaded its primary's data. The one key may be ElastiCache's timestamp. */
+const hasCopiedEmptyPrimary = ({ copying, heartbeat, keys }: ShardReading): boolean =>
+  copying === true && !heartbeat && keys !== undefined && keys <= 1;
 
 /**
  * Like `updateShardState`, but also records what the node's role implies. `isCopy` means that this Region was SECONDARY

@@ -92,6 +92,25 @@ export const getReplicatedLoss = (
     : undefined;
 };
 
+/** A primary that has only restarted accepts writes again well within this time, and then pages the loss itself. */
+const primaryPageWindowMs = 3 * minuteMs;
+
+/**
+ * Decides what a secondary does about a loss that it has replicated. A primary that refuses the checks cannot see its
+ * own loss, so the preferred secondary pages it, before anyone fails over to an empty cache.
+ */
+export const planReplicatedLoss = (
+  { at }: Pick<EmptiedShards, 'at'>,
+  {
+    isPrimaryDown,
+    isPreferred,
+    now,
+  }: { readonly isPrimaryDown: boolean; readonly isPreferred: boolean; readonly now: number },
+): 'page' | 'wait' | 'leave' => {
+  if (!isPrimaryDown || !isPreferred) return 'leave';
+  return now - at < primaryPageWindowMs ? 'wait' : 'page';
+};
+
 /** Lists the datastore's backups that a key loss makes suspect, from the primary Region's point of view. */
 export const listAffectedBackups = (
   { config, region }: Pick<Settings, 'config' | 'region'>,

@@ -14,7 +14,11 @@ export const buildBackupPage = (
     config,
     execution,
     manifest: writtenManifest,
-  }: { readonly config: Config; readonly execution: string; readonly manifest?: WrittenManifest | undefined },
+  }: {
+    readonly config: Pick<Config, 'datastores' | 'backups'>;
+    readonly execution: string;
+    readonly manifest?: WrittenManifest | undefined;
+  },
 ): Page => {
   const { region, outcome, reason, backup } = report;
   // Users know a default entry by its datastore's name.

@@ -8,7 +8,7 @@ import { buildProblemsResolvedPage } from '../../paging/pages/problems-resolved.
 import { logSuppressedPage } from '../../paging/suppression.ts';
 import { updateClusterRecord } from '../../state/io/cluster-record.ts';
 import { findNewAdoption } from '../external-changes.ts';
-import { findNewKeyLoss, getReplicatedLoss, listAffectedBackups, toKeyLoss } from '../key-loss.ts';
+import { findNewKeyLoss, getReplicatedLoss, listAffectedBackups, planReplicatedLoss, toKeyLoss } from '../key-loss.ts';
 import { getProblemCause, isOnlyStandbyReplaced, withKnownCauses } from '../known-causes.ts';
 import { isDnsCatchingUp } from '../outage-ended.ts';
 import type { AppliedPass, PagedPass, Pass, ReconcilePorts } from '../pass.ts';
@@ -63,7 +63,7 @@ export const pageProblems = async (
 
 /**
  * Pages once when the primary has lost its keys, even after an outage, because the end-of-outage page does not open an
- * incident. The other Regions replicate the loss and leave the page to the primary Region. Every Region records the
+ * incident. The other Regions replicate the loss and leave the page to the primary Region, unless it stays down. Every Region records the
  * loss for the datastore's backups. Returns when a loss was last handled.
  */
 export const pageKeyLoss = async (
@@ -79,28 +79,33 @@ export const pageKeyLoss = async (
     for (const { name } of affectedBackups)
       await updateClusterRecord(ports.journal, { cache: name }, (record) => withLoss(record, loss));
   };
+  const { availability } = health;
+  const page = (loss: NonNullable<typeof keyLoss>, primary: string) => {
+    const [backups] = listAffectedBackups({ ...pass.settings, region: primary }, { datastore, ...loss });
+    const facts = { datastore, region, availability, ...loss, backups, shardCount: probe?.shards.length ?? 1 };
+    return ports.pager.page({ ...buildDataLossPage(facts), recoveryOf: backups?.name });
+  };
   if (keyLoss && evidence.roles.here === 'SECONDARY') {
     const loss = getReplicatedLoss(pass, keyLoss);
-    if (loss) await recordLoss(loss);
-    return readAt;
+    if (!loss) return readAt;
+    await recordLoss(loss);
+    const { primary = region } = evidence.roles;
+    const isPreferred = pass.observation.datastore.preference.find((member) => member !== primary) === region;
+    const action = planReplicatedLoss(keyLoss, {
+      isPrimaryDown: availability.state === 'unserved',
+      isPreferred,
+      now: readAt,
+    });
+    if (action === 'page') await page(keyLoss, primary);
+    return action === 'wait' ? pass.state?.emptiedNotedAt : readAt;
   }
   // An old primary that restarted with no data is about to resync from the new one, so clients have not lost anything.
   const isInUse = evidence.roles.here === 'PRIMARY' && ['served', 'moving'].includes(health.name);
-  const { availability } = health;
   if (!keyLoss || !isInUse) return pass.state?.emptiedNotedAt;
   const isDue = availability.state === 'served' && !isEndPending;
-  const [backups] = listAffectedBackups(pass.settings, { datastore, ...keyLoss });
-  const page = buildDataLossPage({
-    datastore,
-    region,
-    availability,
-    ...keyLoss,
-    backups,
-    shardCount: probe?.shards.length ?? 1,
-  });
   // The page and the record are independent of each other. If either fails, the next pass repeats both.
   try {
-    if (isDue) await ports.pager.page({ ...page, recoveryOf: backups?.name });
+    if (isDue) await page(keyLoss, region);
   } finally {
     await recordLoss(toKeyLoss(keyLoss));
   }

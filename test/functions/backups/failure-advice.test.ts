@@ -9,7 +9,7 @@ import { ago, catalog, home, manifest, serverless, spare } from './a-backup.ts';
 
 const page = buildBackupPage(
   { cache: 'catalog', region: home, outcome: 'failed', reason: 'why', removed: [], closedAt: ago(0) },
-  'arn',
+  { config: { datastores: {} }, execution: 'arn' },
 );
 const backup = { name: 'catalog-202612220300', source: { replicationGroupId: spare.id } } as Backup;
 const events = `describe-events --region ${home} --duration 10080 --query "Events[?starts_with(SourceIdentifier,'${spare.id}')`;

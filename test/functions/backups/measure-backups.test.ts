@@ -7,6 +7,11 @@ import { hourMs, minuteMs } from '../../../functions/shared/time.ts';
 import { messageOf } from '../../support/printed.ts';
 import { aDoubt, answered, away, denied, home, manifest, now } from './a-backup.ts';
 
+const cachesOnly = {
+  ...config,
+  datastores: { sessions: { ...config.datastores.sessions, backup: false } },
+} as typeof config;
+
 const id = 'restore-test-catalog';
 const ours = { backup: manifest.backup, testedBy: 'one' };
 const refuse = () => Promise.reject(new Error('AccessDenied'));
@@ -45,7 +50,7 @@ const aRegion = (clusters: Readonly<Record<string, ClusterView>> = {}, region = 
     secrets: { credentials: async () => undefined },
     topology: { readMember: async () => denied },
   };
-  const turn = () => measureBackups(ports as never, { config, region })({ source: 'aws.scheduler' });
+  const turn = () => measureBackups(ports as never, { config: cachesOnly, region })({ source: 'aws.scheduler' });
   const turnsFor = async (ms: number): Promise<void> => {
     for (const end = seen.at + ms; seen.at < end; seen.at += 5 * minuteMs) await turn();
   };

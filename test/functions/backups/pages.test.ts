@@ -491,16 +491,22 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'BACKUP.*suspect|not checked|lost its data|rerun completed jobs.*flushedOnPurpose.*"accept"',
-    buildBackupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, 'arn'),
+    buildBackupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, { config: { datastores: {} }, execution: 'arn' }),
   ],
   [
     'BACKUP.*suspect|||^(?!.*flushedOnPurpose)',
-    buildBackupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, 'arn', { isQuiet: true } as never),
+    buildBackupPage(
+      { ...backup, outcome: 'doubtful', backup: 'b' },
+      { config: { datastores: {} }, execution: 'arn', manifest: { isQuiet: true } as never },
+    ),
   ],
-  ['BACKUP.*failed||start the backup again|No backup', buildBackupPage({ ...backup, outcome: 'failed' }, 'arn')],
+  [
+    'BACKUP.*failed||start the backup again|No backup',
+    buildBackupPage({ ...backup, outcome: 'failed' }, { config: { datastores: {} }, execution: 'arn' }),
+  ],
   [
     'BACKUP.*failed||could not be deleted|b is complete',
-    buildBackupPage({ ...backup, outcome: 'failed', backup: 'b' }, 'arn'),
+    buildBackupPage({ ...backup, outcome: 'failed', backup: 'b' }, { config: { datastores: {} }, execution: 'arn' }),
   ],
   [
     'DIFFERENCE|is blocking the next restore test|Make it|',

@@ -223,7 +223,9 @@ test.each([
 
 test('the error for an unconfigured cache or Region lists the configured ones', () => {
   expect(() => getBackedUpCache(config, 'constructor')).toThrow('configured: catalog');
-  expect(() => getBackedUpCache({ ...config, backups: undefined }, 'catalog')).toThrow('configured: none');
+  expect(() => getBackedUpCache({ ...config, datastores: {}, backups: undefined }, 'catalog')).toThrow(
+    'configured: none',
+  );
   expect(() => getConfiguredClusterId(catalog, 'eu-west-1')).toThrow('only in us-east-1 and us-west-2');
   expect(getRunClusterId({ config, region: away }, { cache: 'catalog', test: true, replicationGroupId: 'any' })).toBe(
     'restore-test-catalog',

@@ -78,7 +78,11 @@ test.each<[string, string, Partial<Manifest>, Partial<BackupHistory>]>([
     takenAt: made.dataFrom,
     ...history,
   });
-  const page = buildBackupPage({ cache: 'catalog', outcome: 'doubtful' } as never, 'run', { ...made, ...judged });
+  const page = buildBackupPage({ cache: 'catalog', outcome: 'doubtful' } as never, {
+    config: { datastores: {} },
+    execution: 'run',
+    manifest: { ...made, ...judged },
+  });
   expect(judged.doubt === undefined ? 'no' : getPageIncidents(page).toOpen ? 'waking' : 'quiet').toBe(kind);
 });
 

@@ -43,7 +43,10 @@ test.each<[string, Parameters<typeof aSituation>[0] & { backup?: typeof manifest
   const rollback = adviseRollback(aSituation({ active: { ...atHome, condition: 'served' }, regions, ...more }));
   const availability = { state: 'served', detail: 'a test write succeeded' } as const;
   const loss = { datastore: 'catalog', region: home, availability, at: 0, shards: ['0'], shardCount: 1 };
-  const page = buildDataLossPage({ ...loss, backups: { ...entry, backupRegion: home, rollback } });
+  const page = buildDataLossPage({
+    ...loss,
+    backups: { ...entry, settingsPath: 'backups.catalog', backupRegion: home, rollback },
+  });
   expect(messageOf(page).body).toMatch(expected);
 });
 
@@ -55,7 +58,11 @@ test.each([
   const availability = { state: 'served', detail: 'a test write succeeded' } as const;
   const loss = { datastore, region: home, availability, at: 0, shards: ['0'], shardCount: 1, isFlush: true };
   const { body, pager } = messageOf(
-    buildDataLossPage({ ...loss, isFullFlush, backups: { ...entry, backupRegion: home } }),
+    buildDataLossPage({
+      ...loss,
+      isFullFlush,
+      backups: { ...entry, settingsPath: 'backups.catalog', backupRegion: home },
+    }),
   );
   expect([body, pager.toOpen]).toEqual([expect.stringMatching(text), incident && expect.objectContaining(incident)]);
 });

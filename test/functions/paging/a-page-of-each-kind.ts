@@ -318,7 +318,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
         removed: [],
         closedAt: instant(now),
       },
-      execution,
+      { config: { datastores: {} }, execution: execution },
     ),
   },
   difference: {

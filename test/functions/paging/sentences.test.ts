@@ -141,7 +141,12 @@ test.each<Row>([
     'emptied shards with backups',
     buildDataLossPage({
       ...emptied,
-      backups: { name: emptied.datastore, cache: catalog, backupRegion: emptied.region },
+      backups: {
+        name: emptied.datastore,
+        cache: catalog,
+        settingsPath: 'backups.catalog',
+        backupRegion: emptied.region,
+      },
     }),
     { has: 'backups', lacks: 'failover' },
   ],

@@ -6,6 +6,7 @@ import {
   getReplicatedLoss,
   listAffectedBackups,
   listRecentKeyLosses,
+  planReplicatedLoss,
 } from '../../../functions/reconcile/key-loss.ts';
 import { updateRoleState } from '../../../functions/reconcile/pass-state.ts';
 import { messageOf } from '../../support/printed.ts';
@@ -59,6 +60,17 @@ test("a secondary records its primary's loss, but an old primary does not record
   expect(getReplicatedLoss({ observation, state: replaced }, { at })).toBeUndefined();
 });
 
+test.each([
+  ['leave', 'the primary accepts writes', { isPrimaryDown: false }],
+  ['leave', 'another secondary is preferred', { isPreferred: false }],
+  ['wait', 'the primary may only be restarting', { now: 179_000 }],
+  ['page', 'the primary stays down', {}],
+])('a secondary chooses to %s with a replicated loss if %s', (action, _, facts) => {
+  expect(planReplicatedLoss({ at: 0 }, { isPrimaryDown: true, isPreferred: true, now: 180_000, ...facts })).toBe(
+    action,
+  );
+});
+
 const atStake = (region: string, flushedOnPurpose = false) => {
   const replicationGroups = { ...catalog.replicationGroups, [home]: 'sessions-use1' };
   const config = { ...example, backups: { catalog, copy: { ...catalog, replicationGroups, flushedOnPurpose } } };
@@ -66,8 +78,18 @@ const atStake = (region: string, flushedOnPurpose = false) => {
 };
 
 test('a flush concerns the backups of its datastore, unless it is on purpose', () => {
-  const without = { config: { ...example, backups: undefined }, region: home };
-  expect(listAffectedBackups(without, { datastore: 'sessions', isFlush: false })).toEqual([]);
+  const withSetting = (backup?: false | { flushedOnPurpose: true }) => {
+    const datastores = { sessions: { ...example.datastores.sessions, backup } } as typeof example.datastores;
+    return listAffectedBackups(
+      { config: { ...example, datastores }, region: away },
+      { datastore: 'sessions', isFlush: true },
+    );
+  };
+  expect([withSetting(), withSetting(false), withSetting({ flushedOnPurpose: true })]).toMatchObject([
+    [{ name: 'sessions-backup', backupRegion: away, settingsPath: 'datastores.sessions.backup' }],
+    [],
+    [],
+  ]);
   expect([atStake(away), atStake('eu-west-1'), atStake(away, true)]).toMatchObject([
     [{ name: 'copy', backupRegion: away }],
     [{ name: 'copy', backupRegion: home }],
