@@ -1,6 +1,13 @@
 import { Duration, RemovalPolicy, Validations } from 'aws-cdk-lib';
 import { PolicyStatement, Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
-import { BlockPublicAccess, Bucket, BucketEncryption, type BucketProps, type IBucket } from 'aws-cdk-lib/aws-s3';
+import {
+  BlockPublicAccess,
+  Bucket,
+  BucketEncryption,
+  type BucketProps,
+  type IBucket,
+  type ReplicationRule,
+} from 'aws-cdk-lib/aws-s3';
 import { Construct } from 'constructs';
 import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
@@ -83,7 +90,7 @@ export class BackupCopies extends Construct {
   }
 }
 
-/** The bucket that this Region's backups are written to. S3 replicates each backup to the cache's other Region. */
+/** The bucket that this Region's backups are written to. S3 replicates each backup to the cache's other Regions. */
 export class BackupBucket extends Construct {
   readonly bucket: IBucket;
 
@@ -96,18 +103,7 @@ export class BackupBucket extends Construct {
       ...commonProps,
       bucketName: deploymentNames(config).backupBucket(region),
       replicationRole,
-      replicationRules: listLocalCaches(context).flatMap(([name, { replicationGroups }], priority) =>
-        Object.keys(replicationGroups)
-          .filter((otherRegion) => otherRegion !== region)
-          .map((otherRegion) => ({
-            id: name,
-            priority,
-            filter: { prefix: `${name}-` },
-            destination: Bucket.fromBucketName(this, `Copies-${name}`, deploymentNames(config).copyBucket(otherRegion)),
-            // Deletions are not replicated, so a compromised Region cannot delete the backups in the other Region.
-            deleteMarkerReplication: false,
-          })),
-      ),
+      replicationRules: listReplicationRules(this, context),
     });
     acknowledgeNoAccessLog(bucket);
     grantElastiCacheAccess(bucket, context, [...readActions, ...writeActions]);
@@ -115,6 +111,30 @@ export class BackupBucket extends Construct {
     this.bucket = bucket;
   }
 }
+
+/**
+ * A rule has one destination, and needs a unique ID and priority. S3 applies every rule that matches an object, unless
+ * two have the same destination.
+ */
+const listReplicationRules = (scope: Construct, context: RegionContext): ReplicationRule[] => {
+  const caches = listLocalCaches(context);
+  const { copyBucket } = deploymentNames(context.config);
+  return caches.flatMap(([name, cache], cacheIndex) =>
+    listRegionsLocalFirst(cache, context)
+      .slice(1)
+      .map((region, regionIndex) => {
+        const id = regionIndex === 0 ? name : `${name}.${region}`;
+        return {
+          id,
+          priority: regionIndex * caches.length + cacheIndex,
+          filter: { prefix: `${name}-` },
+          destination: Bucket.fromBucketName(scope, `Copies-${id}`, copyBucket(region)),
+          // Deletions are not replicated, so a compromised Region cannot delete the backups in another Region.
+          deleteMarkerReplication: false,
+        };
+      }),
+  );
+};
 
 /**
  * Allows S3 to replicate the backups.
