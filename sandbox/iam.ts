@@ -16,6 +16,8 @@ export interface Access {
   readonly action: string;
   readonly resources: readonly string[];
   readonly conditions?: Conditions;
+  /** Whether ElastiCache checks this access for its caller, who does not make the request. */
+  readonly isIndirect?: boolean;
 }
 
 export type AuthorizationResult =
@@ -36,6 +38,9 @@ interface Role {
   readonly policies: readonly PolicyDocument[];
   /** The trust policy. The sandbox stores it for checks, but does not evaluate it on each call. */
   readonly trust: PolicyDocument | undefined;
+  /** The AWS principals that the trust policy allows, such as an account's root. */
+  readonly trustedArns: readonly string[];
+  readonly tags: Readonly<Record<string, string>>;
 }
 
 /** Statements that were removed from a role's policies. */
@@ -53,6 +58,8 @@ export interface Iam {
    */
   allow(roleArn: string, document: unknown): void;
   trust(roleArn: string, document: unknown): void;
+  /** Replaces a role's tags. */
+  tag(roleArn: string, tags: Role['tags']): void;
   /** Deletes a role and its policies. Credentials that were issued for it lose all permissions. */
   remove(roleArn: string): void;
   /** Removes the matching statements from a role's policies, to test what breaks without them. */
@@ -66,25 +73,35 @@ export interface Iam {
   readonly authorize: Authorize;
 }
 
+interface RoleState {
+  policies: PolicyDocument[];
+  trust: Role['trust'];
+  trustedArns: Role['trustedArns'];
+  tags: Role['tags'];
+}
+
 export const createIam = (): Iam => {
-  const roles = new Map<string, { policies: PolicyDocument[]; trust: PolicyDocument | undefined }>();
-  const getOrCreateRole = (arn: string) => {
-    const role = roles.get(arn) ?? { policies: [], trust: undefined };
+  const roles = new Map<string, RoleState>();
+  const getOrCreateRole = (arn: string): RoleState => {
+    const role = roles.get(arn) ?? { policies: [], trust: undefined, trustedArns: [], tags: {} };
     roles.set(arn, role);
     return role;
   };
-  const toRole = ([arn, { policies, trust }]: [string, ReturnType<typeof getOrCreateRole>]): Role => ({
-    arn,
-    policies,
-    trust,
-  });
+  const toRole = ([arn, state]: [string, RoleState]): Role => ({ arn, ...state });
   return {
     allow: (arn, document) => {
       const statements = parsePolicyDocument(document, `policy of ${arn}`);
       getOrCreateRole(arn).policies.push(statements);
     },
     trust: (arn, document) => {
-      getOrCreateRole(arn).trust = parsePolicyDocument(document, `trust policy of ${arn}`);
+      const role = getOrCreateRole(arn);
+      role.trust = parsePolicyDocument(document, `trust policy of ${arn}`);
+      role.trustedArns = [Object(document).Statement]
+        .flat()
+        .flatMap(({ Effect, Principal }) => (Effect === 'Allow' ? (Principal?.AWS ?? []) : []));
+    },
+    tag: (arn, tags) => {
+      getOrCreateRole(arn).tags = tags;
     },
     remove: (arn) => void roles.delete(arn),
     withdraw: (arn, matches) => {

@@ -69,7 +69,7 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
   cleanup.add(() => services.ecs.stop());
   cleanup.add(() => services.cloudwatch.stop());
 
-  const { authorize } = services.iam;
+  const { authorize } = services;
   const gateway = createGateway({
     ...base,
     services: listGatewayServices(services),

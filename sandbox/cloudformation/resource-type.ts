@@ -87,7 +87,7 @@ export const generatePhysicalName = (
 
 /** The simulated services in which deployed resources are created. */
 export interface Targets {
-  readonly iam: Pick<Iam, 'allow' | 'trust'>;
+  readonly iam: Pick<Iam, 'allow' | 'trust' | 'tag'>;
   /** The documents of the deployed managed policies, by ARN. */
   readonly policies: Map<string, unknown>;
   readonly trusts: TrustPolicies;

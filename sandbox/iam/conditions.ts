@@ -98,4 +98,5 @@ const supportedKeys: ReadonlySet<string> = new Set(
   ].map((key) => key.toLowerCase()),
 );
 
-const isSupportedKey = (key: string): boolean => supportedKeys.has(key.toLowerCase());
+const isSupportedKey = (key: string): boolean =>
+  supportedKeys.has(key.toLowerCase()) || key.toLowerCase().startsWith('aws:principaltag/');

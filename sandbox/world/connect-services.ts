@@ -70,7 +70,7 @@ export const connectServices = (base: WorldDependencies & { redis: WorldRedis; e
     ...(retryDelaysMs && { retryDelaysMs }),
     maxWorkers: options.maxWorkers ?? getMaxWorkers(base.config),
   });
-  const services: Services = createServices({ ...base, lambda, logs });
+  const services: Services = createServices({ ...base, credentials, lambda, logs });
   return { services, lambda, credentials, dns: { zones: getPublishedZones, names } };
 };
 

@@ -7,7 +7,7 @@ import { createEvents } from '../aws/services/events.ts';
 import { createLambdaService } from '../aws/services/lambda.ts';
 import type { createLogs } from '../aws/services/logs.ts';
 import { createRoute53 } from '../aws/services/route53.ts';
-import { createS3 } from '../aws/services/s3.ts';
+import { createS3, type S3 } from '../aws/services/s3.ts';
 import { createSecretsManager } from '../aws/services/secretsmanager.ts';
 import { createSns } from '../aws/services/sns.ts';
 import { createSqs } from '../aws/services/sqs.ts';
@@ -21,6 +21,8 @@ import { createIam } from '../iam.ts';
 import type { LambdaRuntime } from '../lambda.ts';
 import type { Network } from '../network.ts';
 import { createSchedules } from '../schedules.ts';
+import type { Credentials } from './administrator.ts';
+import { createAuthorizer } from './authorize.ts';
 import { createDeliveries, createRoleInvoker } from './deliveries.ts';
 import { defaultRoute53Delays, type WorldOptions } from './options.ts';
 import type { WorldRedis } from './redis-servers.ts';
@@ -35,6 +37,7 @@ interface ServicesDependencies {
   readonly account: string;
   readonly random: () => number;
   readonly redis: WorldRedis;
+  readonly credentials: Credentials;
   /** Set before anything can call it. */
   readonly lambda: LambdaRuntime;
   readonly logs: ReturnType<typeof createLogs>;
@@ -44,12 +47,26 @@ export type Services = ReturnType<typeof createServices>;
 
 /** Creates all of the sandbox's AWS services and wires up alarms, schedules, executions and event delivery. */
 export const createServices = (dependencies: ServicesDependencies) => {
-  const { options, clock, history, network, account, random, redis, lambda, logs } = dependencies;
+  const { options, clock, history, network, account, random, redis, credentials, lambda, logs } = dependencies;
   const { delays = {}, behaviour, schedules: mode = 'once', alarms = 'asked' } = options;
   const commonDependencies = { clock, history, network, account };
   const iam = createIam();
   const permissions = new Permissions();
-  const s3 = createS3({ ...commonDependencies, authorize: iam.authorize, ...(delays.s3 && { delays: delays.s3 }) });
+  const authorize = createAuthorizer({
+    iam,
+    account,
+    getBucketPolicy: (bucket) => s3.getBucketPolicy(bucket),
+    forwardsSession: () => elasticache.behaviour.callerCheck === 'forwarded',
+  });
+  const s3: S3 = createS3({ ...commonDependencies, authorize, ...(delays.s3 && { delays: delays.s3 }) });
+  const elasticache = createElasticache({
+    ...commonDependencies,
+    random,
+    s3,
+    dataPlane: redis,
+    ...(delays.elasticache && { delays: delays.elasticache }),
+    ...(behaviour && { behaviour }),
+  });
   const invokeAs = createRoleInvoker({ lambda, authorize: iam.authorize, history, account });
   const deliver = createDeliveries({ lambda, permissions, history, account });
 
@@ -93,6 +110,7 @@ export const createServices = (dependencies: ServicesDependencies) => {
   });
   return {
     iam,
+    authorize,
     permissions,
     schedules,
     sns,
@@ -101,14 +119,7 @@ export const createServices = (dependencies: ServicesDependencies) => {
     cloudwatch,
     states,
     logs,
-    elasticache: createElasticache({
-      ...commonDependencies,
-      random,
-      s3,
-      dataPlane: redis,
-      ...(delays.elasticache && { delays: delays.elasticache }),
-      ...(behaviour && { behaviour }),
-    }),
+    elasticache,
     s3,
     route53: createRoute53({
       clock,
@@ -120,7 +131,7 @@ export const createServices = (dependencies: ServicesDependencies) => {
     ecs: createEcs({ ...commonDependencies, parameter: ssm.value, delays: delays.ecs }),
     dynamodb: createDynamodb({ ...commonDependencies, regions: network.regions }),
     secretsmanager: createSecretsManager(commonDependencies),
-    sts: createSts(),
+    sts: createSts({ clock, iam, getRoleCredentials: credentials.of }),
     lambda: createLambdaService({ runtime: lambda }),
   };
 };

@@ -158,6 +158,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
   });
   const services: Services = createServices({
     ...core,
+    credentials,
     options: { schedules: 'running', alarms: 'running' },
     random: dice('services'),
     redis: {
@@ -180,7 +181,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
       onChange: () => () => {},
     },
     services: listGatewayServices(services),
-    authorize: services.iam.authorize,
+    authorize: services.authorize,
     credentials: credentials.byAccessKey,
     faults,
     crash: fleet.crash,

@@ -28,9 +28,10 @@ const alarmActions = ['AlarmActions', 'OKActions', 'InsufficientDataActions'];
  * `createOnlyProperties`, and that the simulated service keeps its state when the resource is deployed again.
  */
 const updatable: Readonly<Record<string, readonly string[]>> = {
-  [role]: ['Description', 'Policies'],
+  [role]: ['Description', 'Policies', 'Tags'],
   [policy]: ['PolicyDocument'],
   [managedPolicy]: ['PolicyDocument'],
+  'AWS::S3::BucketPolicy': ['PolicyDocument'],
   [lambdaFunction]: ['Code', 'Runtime', 'Timeout', 'Description', 'Environment', 'LoggingConfig', 'Role'],
   // A running execution keeps its definition, in AWS and in the sandbox.
   // https://docs.aws.amazon.com/sdkfornet/v3/apidocs/items/StepFunctions/TUpdateStateMachineRequest.html

@@ -4,7 +4,7 @@ import { type BucketSpec, Buckets, type S3Options } from './s3/buckets.ts';
 import type { ObjectContent } from './s3/content.ts';
 import { getBucketLocation, listBuckets, listObjects } from './s3/list.ts';
 import { deleteObject, getObject, headObject, putObject, s3Errors } from './s3/objects.ts';
-import { allowsService, parseBucketPolicy } from './s3/policy.ts';
+import { allowsService, type BucketPolicy, parseBucketPolicy } from './s3/policy.ts';
 
 export type { S3Delays } from './s3/buckets.ts';
 export { contentFromBytes, contentFromFile, type ObjectContent } from './s3/content.ts';
@@ -23,6 +23,7 @@ export interface S3 {
   /** Creates a bucket or updates its settings. */
   readonly ensureBucket: (spec: BucketSpec) => void;
   readonly setBucketPolicy: (bucket: string, document: unknown) => void;
+  readonly getBucketPolicy: (bucket: string) => BucketPolicy;
   readonly getRegion: (bucket: string) => string | undefined;
   /** Returns the actions, out of those given, that the bucket policy does not allow for a service principal. */
   readonly listDeniedActions: (
@@ -70,6 +71,7 @@ export const createS3 = (options: S3Options): S3 => {
     ensureBucket: (spec) => buckets.set(spec.name, spec),
     setBucketPolicy: (name, document) =>
       buckets.set(name, { region: getBucket(name).region, policy: parseBucketPolicy(document) }),
+    getBucketPolicy: (name) => buckets.find(name)?.policy ?? [],
     getRegion: (name) => buckets.find(name)?.region,
     listDeniedActions: ({ bucket, key }, service, actions) => {
       const arn = `arn:aws:s3:::${bucket}`;

@@ -1,5 +1,19 @@
-import type { GetCallerIdentityCommandInput, GetCallerIdentityCommandOutput } from '@aws-sdk/client-sts';
-import type { Call, Service } from '../service.ts';
+import type {
+  AssumeRoleCommandInput,
+  AssumeRoleCommandOutput,
+  GetCallerIdentityCommandInput,
+  GetCallerIdentityCommandOutput,
+} from '@aws-sdk/client-sts';
+import type { Clock } from '../../clock.ts';
+import type { Iam } from '../../iam.ts';
+import type { RoleCredentials } from '../../lambda.ts';
+import { AwsError, type Call, type Service } from '../service.ts';
+
+interface Dependencies {
+  readonly clock: Pick<Clock, 'now'>;
+  readonly iam: Pick<Iam, 'role'>;
+  readonly getRoleCredentials: (roleArn: string, session: string) => RoleCredentials;
+}
 
 type Identity = Omit<GetCallerIdentityCommandOutput, '$metadata'>;
 
@@ -15,10 +29,34 @@ const getCallerIdentity = ({ account, principal }: Call): Identity => {
   };
 };
 
-/** Simulates AWS STS. Only GetCallerIdentity is supported. */
-export const createSts = (): { readonly service: Service } => ({
+/** The gateway has checked the caller's policies. A missing role is denied like one that does not trust the account. */
+const assumeRole = (
+  { clock, iam, getRoleCredentials }: Dependencies,
+  { RoleArn = '', RoleSessionName = '', DurationSeconds = 3600 }: AssumeRoleCommandInput,
+  call: Call,
+): Omit<AssumeRoleCommandOutput, '$metadata'> => {
+  if (!iam.role(RoleArn)?.trustedArns.includes(`arn:aws:iam::${call.account}:root`)) {
+    const message = `User: ${getCallerIdentity(call).Arn} is not authorized to perform: sts:AssumeRole on resource: ${RoleArn}`;
+    throw new AwsError('AccessDenied', message, { status: 403 });
+  }
+  const { accessKeyId, secretAccessKey, sessionToken } = getRoleCredentials(RoleArn, RoleSessionName);
+  return {
+    Credentials: {
+      AccessKeyId: accessKeyId,
+      SecretAccessKey: secretAccessKey,
+      SessionToken: sessionToken,
+      Expiration: new Date(clock.now() + DurationSeconds * 1000),
+    },
+  };
+};
+
+/** Simulates AWS STS. Credentials keep working after their expiration. */
+export const createSts = (dependencies: Dependencies): { readonly service: Service } => ({
   service: {
     id: 'sts',
-    operations: { GetCallerIdentity: (_input: GetCallerIdentityCommandInput, call) => getCallerIdentity(call) },
+    operations: {
+      AssumeRole: (input: AssumeRoleCommandInput, call) => assumeRole(dependencies, input, call),
+      GetCallerIdentity: (_input: GetCallerIdentityCommandInput, call) => getCallerIdentity(call),
+    },
   },
 });

@@ -41,16 +41,20 @@ export const iamRole = resourceType(
     ManagedPolicyArns: z.array(z.string()).default([]),
     // The sandbox does not have the boundary policy, so a role can perform actions that its boundary would deny in AWS.
     PermissionsBoundary: z.string().optional(),
+    Tags: z
+      .array(z.strictObject({ Key: z.string(), Value: z.string() }))
+      .max(50)
+      .default([]),
     // These properties do not affect the role's permissions.
     Description: z.string().optional(),
     MaxSessionDuration: z.number().optional(),
-    Tags: z.unknown().optional(),
   }),
-  ({ AssumeRolePolicyDocument, RoleName, Path, Policies, ManagedPolicyArns }, context) => {
+  ({ AssumeRolePolicyDocument, RoleName, Path, Policies, ManagedPolicyArns, Tags }, context) => {
     const { account, targets } = context;
     const name = RoleName ?? context.generateName(64);
     const arn = `arn:aws:iam::${account}:role${Path}${name}`;
     targets.iam.trust(arn, AssumeRolePolicyDocument);
+    targets.iam.tag(arn, Object.fromEntries(Tags.map(({ Key, Value }) => [Key, Value])));
     targets.trusts.set(arn, AssumeRolePolicyDocument);
     for (const { PolicyDocument } of Policies) targets.iam.allow(arn, PolicyDocument);
     for (const policy of ManagedPolicyArns) targets.iam.allow(arn, getManagedPolicyDocument(policy, targets));

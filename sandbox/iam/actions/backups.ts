@@ -73,6 +73,7 @@ export const getExportBucketAccess = (bucket: string): readonly Access[] => [
     action,
     resources: [`${toBucketArn(bucket)}/*`],
   })),
+  { action: 's3:GetObject', resources: [`${toBucketArn(bucket)}/*.rdb`], isIndirect: true },
 ];
 
 /**
@@ -170,7 +171,7 @@ const elasticache: PermissionTable = {
       ...networkAccess,
       ...getKmsKeyAccess(getInputString(input, 'KmsKeyId'), call),
       ...getLogDeliveryAccess(getInputRecords(input, 'LogDeliveryConfigurations'), call),
-      ...(files.length > 0 ? [{ action: 's3:GetObject', resources: files }] : []),
+      ...(files.length > 0 ? [{ action: 's3:GetObject', resources: files, isIndirect: true }] : []),
     ];
   },
 };

@@ -109,6 +109,7 @@ const messages: PermissionTable = {
     return [{ action: 'events:PutEvents', resources, conditions }];
   },
   // "No permissions are required to perform this operation."
+  'sts:AssumeRole': onArn('RoleArn'),
   'sts:GetCallerIdentity': () => [],
 };
 

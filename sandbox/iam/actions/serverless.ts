@@ -67,7 +67,7 @@ export const serverlessPermissions: PermissionTable = {
       ...getTaggingAccess(input, toCacheArns(input, call)),
       ...getVpcEndpointAccess(input, call),
       ...getKmsKeyAccess(getInputString(input, 'KmsKeyId'), call),
-      ...(files.length > 0 ? [{ action: 's3:GetObject', resources: files }] : []),
+      ...(files.length > 0 ? [{ action: 's3:GetObject', resources: files, isIndirect: true }] : []),
     ];
   },
   'elasticache:DeleteServerlessCache': (input, call) => [

@@ -138,6 +138,11 @@ export interface Behaviour {
    * becomes `available` with data missing.
    */
   serverlessFromS3: 'loads' | 'refused' | 'create-failed' | 'empty' | 'first-file';
+  /**
+   * How ElastiCache checks that its caller may read a backup's files. AWS does not say. `forwarded` is a forward access
+   * session, in which `aws:ViaAWSService` is true. With `direct`, the check looks like the caller's own request.
+   */
+  callerCheck: 'forwarded' | 'direct';
   /** The status of a replication group while one of its nodes is taking a snapshot. */
   groupDuringNodeSnapshot: 'snapshotting' | 'available';
   /** Node types for which AWS has no capacity. */
@@ -178,6 +183,7 @@ export const defaultCacheBehaviour: Readonly<Behaviour> = {
   serverlessExport: 'folder',
   showsExporting: true,
   serverlessFromS3: 'loads',
+  callerCheck: 'forwarded',
   groupDuringNodeSnapshot: 'snapshotting',
   soldOut: [],
   resourceFaults: {},

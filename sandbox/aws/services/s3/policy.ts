@@ -1,5 +1,5 @@
 import { BlockList } from 'node:net';
-import { evaluateIamConditions } from '../../../iam/conditions.ts';
+import { type Conditions, evaluateIamConditions } from '../../../iam/conditions.ts';
 import { matchesAction, matchesResource, parsePolicyDocument, type Statement } from '../../../iam/policy.ts';
 
 interface BucketGrant extends Statement {
@@ -10,13 +10,14 @@ interface BucketGrant extends Statement {
 
 /**
  * The access that a bucket grants to AWS services and anonymous callers, in addition to the permissions of the
- * account's roles.
+ * account's roles, and the access that it denies to everyone.
  */
 export type BucketPolicy = readonly BucketGrant[];
 
 /**
- * Parses a bucket policy. The sandbox honours statements that allow AWS services, or anyone from specific IP addresses.
- * It ignores a `Deny` for requests without TLS, which never applies in the sandbox. Any other statement throws.
+ * Parses a bucket policy. The sandbox honours statements that allow AWS services, or anyone from specific IP addresses,
+ * and statements that deny everyone. It ignores a `Deny` for requests without TLS, which never applies in the sandbox.
+ * Any other statement throws.
  */
 export const parseBucketPolicy = (document: unknown): BucketPolicy => {
   const rawStatements = [Object(document).Statement]
@@ -30,7 +31,9 @@ export const parseBucketPolicy = (document: unknown): BucketPolicy => {
     const { Principal } = rawStatements[index] ?? {};
     const services = [Object(Principal).Service ?? []].flat().map(String);
     if (statement.effect === 'Deny' && matchesInsecureTransport(statement)) return [];
-    const isAnonymous = (Principal === '*' || Object(Principal).AWS === '*') && isRestrictedByIp(statement);
+    const isEveryone = Principal === '*' || Object(Principal).AWS === '*';
+    if (statement.effect === 'Deny' && isEveryone) return [{ ...statement, services: [], isAnonymous: false }];
+    const isAnonymous = isEveryone && isRestrictedByIp(statement);
     if (statement.effect === 'Allow' && (services.length > 0 || isAnonymous))
       return [{ ...statement, services, isAnonymous }];
     const summary = `${statement.effect} for ${JSON.stringify(Principal)}`;
@@ -64,7 +67,17 @@ interface AccessRequest {
   readonly resource: string;
 }
 
+/** Whether a `Deny` applies to a request with these condition keys. A condition that cannot be evaluated denies. */
+export const denies = (policy: BucketPolicy, request: AccessRequest, keys: Conditions): boolean =>
+  policy.some(
+    (statement) =>
+      statement.effect === 'Deny' &&
+      matchesRequest(statement, request) &&
+      evaluateIamConditions(statement.conditions, keys) !== false,
+  );
+
 export const allowsService = (policy: BucketPolicy, service: string, request: AccessRequest): boolean =>
+  !denies(policy, request, conditions) &&
   policy.some(
     (statement) =>
       statement.services.includes(service) &&
@@ -74,6 +87,7 @@ export const allowsService = (policy: BucketPolicy, service: string, request: Ac
 
 /** Whether an unsigned request is allowed from this IPv4 address. */
 export const allowsAnonymous = (policy: BucketPolicy, address: string, request: AccessRequest): boolean =>
+  !denies(policy, request, { 'aws:PrincipalAccount': 'anonymous' }) &&
   policy.some(
     (statement) =>
       statement.isAnonymous &&
