@@ -52,6 +52,8 @@ export const deploymentNames = (deployment: Deployment) => {
     /** One bucket for a Region's own backups, and one for copies of the other Region's backups. */
     backupBucket: bucket('backups'),
     copyBucket: bucket('copies'),
+    /** The role that people assume to download from those two buckets. Role names must be unique across the account. */
+    backupReaderRole: (region: Region): string => `${stem}-backup-reader-${region}`,
     /**
      * The bucket for `dns.takeover` flags in a takeover Region. A datastore's flag is an empty object named after the
      * datastore.

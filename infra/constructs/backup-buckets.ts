@@ -1,5 +1,6 @@
 import { Duration, RemovalPolicy, Validations } from 'aws-cdk-lib';
 import { PolicyStatement, Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
+import type { IFunction } from 'aws-cdk-lib/aws-lambda';
 import {
   BlockPublicAccess,
   Bucket,
@@ -12,6 +13,7 @@ import { Construct } from 'constructs';
 import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
+import { addBackupReaderRole, denyDownloads, tagAsBackupReader } from './backup-access.ts';
 import { getSameAccountCondition } from './grants/backups.ts';
 import { applyPlatformSettings } from './platform.ts';
 import type { RegionContext } from './region-context.ts';
@@ -71,8 +73,9 @@ const grantElastiCacheAccess = (bucket: Bucket, { region }: RegionContext, actio
 };
 
 /**
- * The bucket that receives backups from other Regions. S3 can replicate only to an existing bucket, so put this
- * construct in its own stack and deploy it in every Region before any `GlobalDatastoreFailover`.
+ * The bucket that receives backups from other Regions, and the role that downloads this Region's backups. S3 can
+ * replicate only to an existing bucket, so put this construct in its own stack and deploy it in every Region before any
+ * `GlobalDatastoreFailover`.
  */
 export class BackupCopies extends Construct {
   readonly bucket: IBucket;
@@ -86,6 +89,8 @@ export class BackupCopies extends Construct {
     const bucket = new Bucket(this, 'Copies', { ...commonProps, bucketName });
     acknowledgeNoAccessLog(bucket);
     grantElastiCacheAccess(bucket, context, readActions);
+    denyDownloads(bucket, context);
+    addBackupReaderRole(this, context);
     this.bucket = bucket;
   }
 }
@@ -107,8 +112,20 @@ export class BackupBucket extends Construct {
     });
     acknowledgeNoAccessLog(bucket);
     grantElastiCacheAccess(bucket, context, [...readActions, ...writeActions]);
+    denyDownloads(bucket, context);
     allowReplication(replicationRole, context);
     this.bucket = bucket;
+  }
+
+  /**
+   * Exempts a function from the Deny in both buckets' policies. ElastiCache checks that its caller may read the files,
+   * and AWS does not say whether the Deny applies to that check.
+   */
+  exempt({ role }: IFunction): void {
+    if (!role) throw new Error('expected a function with a role');
+    tagAsBackupReader(role);
+    // An update must tag the role before it adds the Deny.
+    this.bucket.policy?.node.addDependency(role.node.defaultChild ?? role);
   }
 }
 

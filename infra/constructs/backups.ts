@@ -48,7 +48,7 @@ export class Backups extends Construct {
         context,
         name,
         page: allow.publishPages,
-        tasks: (workflowScope) => tasks(workflowScope, { context, grants }),
+        tasks: (workflowScope) => tasks(workflowScope, { context, grants, bucket }),
       }).stateMachine;
     this.backup = createWorkflow(names.backup, createBackupTasks);
     // The first backup needs the bucket's policy and the replication role's. Every schedule refers to the state machine,

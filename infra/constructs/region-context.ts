@@ -99,6 +99,8 @@ export const createArnBuilder = ({ config, region: localRegion }: RegionContext)
     anyKey: arn('kms', localRegion, '*:key/*'),
     /** Any resource of this type in this Region, in any account, because a shared subnet belongs to another account. */
     anyEc2Resource: (type: string) => arn('ec2', localRegion, `*:${type}/*`),
+    role: (name: string) => arn('iam', '', `${account}:role/${name}`),
+    accountRoot: arn('iam', '', `${account}:root`),
     policy: (pathAndName: string) => arn('iam', '', `${account}:policy/${pathAndName}`),
     zone: (id: string) => arn('route53', '', `:hostedzone/${id}`),
   };

@@ -53,14 +53,16 @@ export const listPipelineStatements = (config: Config): readonly Statement[] => 
 /** Keeps engineers from bypassing the workflows and from downloading backups. See SECURITY.md. */
 export const listEngineerStatements = (config: Config): readonly Statement[] => {
   const arn = createArnBuilder(toContext(config));
-  const { stem, backupBucket, copyBucket } = deploymentNames(config);
+  const { stem, backupBucket, copyBucket, backupReaderRole } = deploymentNames(config);
   // The names of TouchCache and FenceCache have no deployment prefix.
   const functions = [...new Set(['failover', stem])].map((prefix) => arn.function(`${prefix}-*-*`, '*'));
-  const backups = [backupBucket, copyBucket].map((bucket) => arn.bucket(`${bucket('*')}/*.rdb`));
+  // A bucket outlives its stack, but its policy does not, so the files are denied here too.
+  const files = [backupBucket, copyBucket].map((bucket) => arn.bucket(`${bucket('*')}/*.rdb`));
+  const backups = [...files, arn.role(backupReaderRole('*'))];
   return [
     { Sid: 'NoFunctionsByHand', Effect: 'Deny', Action: ['lambda:Invoke*'], Resource: functions },
     ...(hasBackups(config)
-      ? [{ Sid: 'NoBackups', Effect: 'Deny', Action: ['s3:GetObject*'], Resource: backups } as const]
+      ? [{ Sid: 'NoBackups', Effect: 'Deny', Action: ['s3:GetObject*', 'sts:AssumeRole'], Resource: backups } as const]
       : []),
   ];
 };

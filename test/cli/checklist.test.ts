@@ -96,7 +96,7 @@ test('a member whose backups are configured gets only the lifecycle block of a m
 
 test.each([undefined, 'staging'])('in the deployment %s, engineers keep only the access that gdf needs', (name) => {
   const config = { ...seven, name };
-  const { stem, reconcile, copyBucket } = deploymentNames(config);
+  const { stem, reconcile, copyBucket, backupReaderRole } = deploymentNames(config);
   const statements = [allowAll, ...statementsOf(config, /^No/)];
   const functions = [reconcile, `${stem}-us-west-2-PromoteRegion1`, 'failover-sessions-FenceCache'];
   const mayInvoke = (each: string) =>
@@ -107,6 +107,8 @@ test.each([undefined, 'staging'])('in the deployment %s, engineers keep only the
     isAllowed(statements, 's3:GetObject', `arn:aws:s3:::${copyBucket('us-west-2')}/${key}`);
   expect(functions.filter(mayInvoke)).toEqual([reconcile]);
   expect(['catalog-1.json', 'catalog-1-0001.rdb'].filter(mayRead)).toEqual(['catalog-1.json']);
+  const mayAssume = (role: string) => isAllowed(statements, 'sts:AssumeRole', `arn:aws:iam::111122223333:role/${role}`);
+  expect([backupReaderRole('us-west-2'), 'other'].filter(mayAssume)).toEqual(['other']);
 });
 
 test.each([undefined, 'staging'])('in the deployment %s, only approvers may start an approval', (name) => {

@@ -322,7 +322,14 @@ const denyInS3 = (response: http.ServerResponse) =>
   response.writeHead(403).end('<Error><Code>AccessDenied</Code><Message>Access Denied</Message></Error>');
 
 test('if AWS denies the backup or the secret, gdf names the permission', async () => {
-  expect(await loadWithFailure(/\.rdb/, denyInS3)).toMatchObject(refusal(/s3:GetObject.*NoBackups/));
+  expect(await loadWithFailure(/\.rdb.*Credential=ASIA/, denyInS3)).toMatchObject(
+    refusal(/backup-reader-us-east-1: allow it s3:GetObject/),
+  );
+  expect(
+    await loadWithFailure(/\/sts\/aws4_request/, (response) =>
+      response.writeHead(403).end('<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>'),
+    ),
+  ).toMatchObject(refusal(/sts:AssumeRole on \S+:role\/failover-backup-reader-us-east-1.*NoBackups/));
   expect(
     await loadWithFailure(/GetSecretValue/, (response) =>
       response.writeHead(400).end('{"__type":"AccessDeniedException"}'),

@@ -1,5 +1,4 @@
 import { setTimeout } from 'node:timers/promises';
-import { GetObjectCommand, S3Client } from '@aws-sdk/client-s3';
 import { type CompleteBackup, chooseBackup, explainSkippedBackups } from '../../../functions/backups/choose-backup.ts';
 import { type BackedUpCache, parseIntervalMs } from '../../../functions/contract/backups.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
@@ -10,6 +9,7 @@ import { listStoredBackups } from '../../inspect/cache/list-stored-backups.ts';
 import { explainFailure, formatErrorSummary, warnAboutFailedReads } from '../../output/failure.ts';
 import { gdf } from '../../output/programs.ts';
 import { UsageError } from '../../output/usage-error.ts';
+import { createBackupReader, type GetObject, getReaderRoleArn, RoleDenied } from './backup-reader.ts';
 import type { RdbFile } from './files.ts';
 import type { Source } from './request.ts';
 
@@ -61,10 +61,10 @@ const listFiles = (
   session: Session,
   { region, backup }: { readonly region: Region; readonly backup: CompleteBackup },
 ): readonly RdbFile[] => {
-  const client = session.connect(S3Client, region);
+  const getObject = createBackupReader(session.world(region), { deployment: session.config, region });
   return backup.manifest.shards.map((shard) => {
     const name = `s3://${backup.bucket}/${shard.key}`;
-    const download = createDownloader(client, { ...shard, bucket: backup.bucket, account: session.config.account });
+    const download = createDownloader(getObject, { ...shard, bucket: backup.bucket, account: session.config.account });
     const getRange = (start: number): Promise<Uint8Array> | undefined => {
       if (start >= shard.bytes) return undefined;
       const range = withRetries(() => download(start)).catch((cause: unknown) => {
@@ -94,7 +94,7 @@ const listFiles = (
 };
 
 const createDownloader = (
-  client: S3Client,
+  getObject: GetObject,
   { bucket, key, bytes, etag, account }: Manifest['shards'][number] & Record<'bucket' | 'account', string>,
 ): ((start: number) => Promise<Uint8Array>) => {
   // The replica of a multipart upload can have another ETag than the manifest, so the first response decides.
@@ -102,9 +102,7 @@ const createDownloader = (
   return async (start) => {
     const end = Math.min(start + rangeBytes, bytes);
     const Range = `bytes=${start}-${end - 1}`;
-    const { Body, ETag } = await client.send(
-      new GetObjectCommand({ Bucket: bucket, Key: key, Range, IfMatch, ExpectedBucketOwner: account }),
-    );
+    const { Body, ETag } = await getObject({ Bucket: bucket, Key: key, Range, IfMatch, ExpectedBucketOwner: account });
     IfMatch ??= ETag;
     const chunk = await Body?.transformToByteArray();
     if (chunk?.length !== end - start) throw new Error('the response is incomplete');
@@ -117,7 +115,7 @@ const withRetries = async <T>(call: () => Promise<T>, retries = 2): Promise<T> =
   try {
     return await call();
   } catch (error) {
-    if (retries === 0 || classifyCallFailure(error) === 'refused') throw error;
+    if (retries === 0 || error instanceof RoleDenied || classifyCallFailure(error) === 'refused') throw error;
     await setTimeout(500);
     return withRetries(call, retries - 1);
   }
@@ -130,7 +128,10 @@ const explainDownloadFailure = (
   const { name } = Object(error);
   if (name === 'PreconditionFailed' || name === 'NoSuchKey')
     return 'it has been replaced or deleted: use another backup';
+  const role = getReaderRoleArn(session.config, region);
+  if (error instanceof RoleDenied)
+    return `access is denied: use a --profile that has sts:AssumeRole on ${role}, and no NoBackups policy (docs/load.md)`;
   if (isDenial(name))
-    return 'access is denied: use a --profile that has s3:GetObject on it, and no NoBackups policy (docs/load.md)';
+    return `access is denied to ${role}: allow it s3:GetObject in your permissions boundary, service control policies and VPC endpoint policy`;
   return explainFailure(formatErrorSummary(error), session.target(region));
 };
