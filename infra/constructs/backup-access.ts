@@ -10,12 +10,16 @@ import {
 } from 'aws-cdk-lib/aws-iam';
 import type { IBucket } from 'aws-cdk-lib/aws-s3';
 import type { Construct } from 'constructs';
+import { InvalidConfig } from '../../functions/contract/define-config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { getSameAccountCondition } from './grants/backups.ts';
 import { createArnBuilder, type RegionContext } from './region-context.ts';
 
 const readerTag = 'failover:reads-backups';
+
+/** A role can have 50 tags, and one of them is `readerTag`. */
+const maxConfiguredTags = 49;
 
 /**
  * Keeps the account's principals from downloading a cache's data with a broad policy such as `ReadOnlyAccess`.
@@ -46,6 +50,10 @@ export const tagAsBackupReader = (role: IRole): void => Tags.of(role).add(reader
 /** Adds the role that people assume to download this Region's backups. Their own policies decide who may assume it. */
 export const addBackupReaderRole = (scope: Construct, context: RegionContext): void => {
   const { config, region } = context;
+  if (Object.keys(config.tags ?? {}).length > maxConfiguredTags)
+    throw new InvalidConfig([
+      `tags: expected at most ${maxConfiguredTags}, because the roles that read backups need one more`,
+    ]);
   const arn = createArnBuilder(context);
   const { backupBucket, copyBucket, backupReaderRole } = deploymentNames(config);
   const buckets = [backupBucket(region), copyBucket(region)].map(arn.bucket);
@@ -59,7 +67,7 @@ export const addBackupReaderRole = (scope: Construct, context: RegionContext): v
   });
   const role = new Role(scope, 'Reader', {
     roleName: backupReaderRole(region),
-    description: `Downloads the backups in ${region}, for example for gdf load.`,
+    description: `Lets people download the backups in ${region}.`,
     assumedBy: new ArnPrincipal(arn.accountRoot),
     inlinePolicies: { Grants: new PolicyDocument({ statements: [readBackups] }) },
   });

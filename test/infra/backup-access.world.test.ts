@@ -39,6 +39,11 @@ test("the reader role has the deployment's name, tags and permissions boundary, 
   });
 });
 
+test("tags that leave no room for the reader's tag are refused at synthesis", () => {
+  const tags = Object.fromEntries(Array.from({ length: 50 }, (_, index) => [`tag-${index}`, 'value']));
+  expect(() => synthesise({ ...namesWithCapitals, tags })).toThrow(/tags: expected at most 49/);
+});
+
 test("the longest name of a reader role is within IAM's limit", () => {
   const { backupReaderRole } = deploymentNames({ account: '', name: 'a'.repeat(12) });
   expect(backupReaderRole('ap-southeast-7').length).toBeLessThanOrEqual(64);

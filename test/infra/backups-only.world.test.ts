@@ -6,10 +6,10 @@ import { synthesise, templatesOf } from './synthesised.ts';
 
 const config = await initOneCache();
 
-test('one backed-up cache, as gdf init configures it, needs at most 145 resources and 27 roles', () => {
+test('one backed-up cache, as gdf init configures it, needs at most 145 resources and 28 roles', () => {
   const stacks = [...synthesise(config).values()];
   expect(stacks.flatMap(({ resources }) => Object.keys(resources)).length).toBeLessThanOrEqual(145);
-  expect(stacks.flatMap((stack) => stack.ofType('AWS::IAM::Role')).length).toBeLessThanOrEqual(27);
+  expect(stacks.flatMap((stack) => stack.ofType('AWS::IAM::Role')).length).toBeLessThanOrEqual(28);
 });
 
 test('reading stateMachine explains why there is none', () => {

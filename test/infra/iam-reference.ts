@@ -57,11 +57,14 @@ const listFaults = async ({ Action = [], Condition = {} }: Statement, arns: read
     if (actions.length > 0 && applicable.length === 0) faults.push(`${name} applies to none of the resources`);
     for (const arn of applicable) used.add(arn);
     for (const key of keys)
-      if (!getGlobalConditionKeyByName(key) && !actions.every((action) => action.keys.includes(key.toLowerCase())))
+      if (!isGlobalKey(key) && !actions.every((action) => action.keys.includes(key.toLowerCase())))
         faults.push(`${name} has no condition key ${key}`);
   }
   return [...faults, ...arns.filter((arn) => !used.has(arn)).map((arn) => `no action applies to ${arn}`)];
 };
+
+/** The reference has a placeholder where a condition names a tag. */
+const isGlobalKey = (key: string): boolean => Boolean(getGlobalConditionKeyByName(key.replace(/\/.+/, '/tag-key')));
 
 interface Action {
   readonly types: readonly { readonly arn: string }[];

@@ -19,7 +19,10 @@ const asRecord = (list: unknown) =>
 
 test('every stack and every taggable resource has the tags', () => {
   for (const stack of stacks) expect(stack.tags.tagValues()).toEqual(tags);
-  for (const { Properties } of resources) if (Properties.Tags) expect(asRecord(Properties.Tags)).toEqual(tags);
+  for (const { Properties } of resources) {
+    const { 'failover:reads-backups': _, ...others } = asRecord(Properties.Tags ?? []);
+    if (Properties.Tags) expect(others).toEqual(tags);
+  }
   const untagged = resources.filter(({ Properties }) => !Properties.Tags && !Properties.HealthCheckTags);
   expect([...new Set(untagged.map(({ Type }) => Type))].sort()).toEqual([
     'AWS::IAM::ManagedPolicy',

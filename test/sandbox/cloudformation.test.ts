@@ -267,7 +267,10 @@ test('a bucket replicates to another bucket, and its policy can allow ElastiCach
   expect(targets.s3.listDeniedActions({ bucket: 'home', key: 'a' }, elasticache.Service, asked)).toEqual([
     's3:GetObject',
   ]);
-  await expect(deploy({ Resources: { ...resources, Policy: policy(encrypted) } })).rejects.toThrow(
+  await deploy({ Resources: { ...resources, Policy: policy(allowed, encrypted) } }, targets);
+  expect(targets.s3.listDeniedActions({ bucket: 'home', key: 'a' }, elasticache.Service, asked)).toEqual(asked);
+  const forOneRole = { ...encrypted, Principal: { AWS: 'arn:aws:iam::111122223333:role/one' } };
+  await expect(deploy({ Resources: { ...resources, Policy: policy(forOneRole) } })).rejects.toThrow(
     'does not support statement',
   );
   const bare = { ...resources, Away: { Type: 'AWS::S3::Bucket' } };
