@@ -81,12 +81,13 @@ test('without the home Region and the functions, gdf load fills an empty cluster
   world.blackout(east);
   const id = 'catalog-usw2';
   await createCluster(id);
-  const { Address = '', Port = 0 } = await eventually(async () => {
+  const endpoint = await eventually(async () => {
     const command = new DescribeReplicationGroupsCommand({ ReplicationGroupId: id });
     const [group] = (await world.client(ElastiCacheClient, west).send(command)).ReplicationGroups ?? [];
-    return group?.Status === 'available' && (group.NodeGroups?.[0]?.PrimaryEndpoint ?? false);
+    expect(group?.Status).toBe('available');
+    return group?.NodeGroups?.[0]?.PrimaryEndpoint;
   });
-  const address = world.serversOf({ region: west, id })?.addressFor(west, Address, Port);
+  const address = world.serversOf({ region: west, id })?.addressFor(west, endpoint?.Address ?? '', endpoint?.Port ?? 0);
   if (!address) throw new Error('the new cluster has no server');
 
   const load = `load catalog --to redis://${address.host}:${address.port} --yes --timeout 3`;
