@@ -161,7 +161,7 @@ const recordKeyLoss = (
   const { heartbeatCount = 0, heartbeatStream = state.stream } = state;
   const isSameStream = offset?.stream === heartbeatStream;
   // A primary that restarts empty and refuses writes never gets a new heartbeat. The count is reset, to report it once.
-  if (heartbeatCount > 0 && !isSameStream && hasCopiedEmptyPrimary(reading))
+  if (heartbeatCount > 0 && !isSameStream && hasCopiedEmptyPrimary(state, reading, now))
     return { emptiedAt: now, heartbeatCount: 0 };
   // Immediately after a flush, the count is too low to drop by half.
   const restartedAfterFlush = heartbeat?.count === 1 && state.flushedAt !== undefined && offset && !isSameStream;
@@ -172,9 +172,14 @@ const recordKeyLoss = (
   return state.isWritable ? { flushedAt: now } : { flushedAt: now, emptiedAt: now };
 };
 
-/** A replica's link is up only once it has loaded its primary's data. The one key may be ElastiCache's timestamp. */
-const hasCopiedEmptyPrimary = ({ copying, heartbeat, keys }: ShardReading): boolean =>
-  copying === true && !heartbeat && keys !== undefined && keys <= 1;
+/**
+ * A replica that has restarted on its own is empty too, but its offset does not advance until it has loaded its
+ * primary's data. The one key may be ElastiCache's timestamp.
+ */
+const hasCopiedEmptyPrimary = (state: ShardState, reading: ShardReading, now: number): boolean => {
+  const { role, heartbeat, keys = Number.POSITIVE_INFINITY } = reading;
+  return role === 'slave' && !heartbeat && keys <= 1 && hasOffsetAdvanced(state, reading, now);
+};
 
 /**
  * Like `updateShardState`, but also records what the node's role implies. `isCopy` means that this Region was SECONDARY
