@@ -89,12 +89,16 @@ export const markSkippedBackups = (
     return { ...backup, manifest: { ...manifest, doubt: suspectReason }, rollback: lastRestore };
   });
 
-/** Returns the backup that is restored by default: the latest complete backup that is not suspect. */
-export const findLatestGoodBackup = (backups: readonly StoredBackup[]): CompleteBackup | undefined =>
+/** Lists the complete backups that are not suspect, newest first. */
+export const listGoodBackups = (backups: readonly StoredBackup[]): readonly CompleteBackup[] =>
   backups
     .filter(isComplete)
     .filter(({ manifest }) => manifest.doubt === undefined)
-    .sort(newestFirst)[0];
+    .sort(newestFirst);
+
+/** Returns the backup that is restored by default: the latest complete backup that is not suspect. */
+export const findLatestGoodBackup = (backups: readonly StoredBackup[]): CompleteBackup | undefined =>
+  listGoodBackups(backups)[0];
 
 /**
  * Returns why the active cluster's latest backup is suspect, if it is. Backups from before the last cutover or from the

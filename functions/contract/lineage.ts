@@ -58,6 +58,8 @@ const KeyLoss = z.object({
   isFlush: z.boolean(),
   /** A flush removed nearly all keys. A record stored by 0.7.0 or older lacks it, and has no incident. */
   isFullFlush: z.boolean().optional(),
+  /** The cluster was deleted or replaced, and the new one has not been counted yet. The outage's page reports this. */
+  isUncounted: z.boolean().optional(),
   /** Set until `WatchCaches` has sent the page. */
   pendingPage: PendingLossPage.optional(),
 });

@@ -126,6 +126,8 @@ export const Manifest = z.object({
   doubt: z.string().optional(),
   /** An operator confirmed that the cache contained the right data. */
   accepted: z.boolean().optional(),
+  /** Every good backup from `since` on has had fewer than half the `peakKeys` keys without a TTL of the backup `peak`. */
+  low: z.object({ since: Instant, peak: z.string(), peakKeys: count }).optional().catch(undefined),
 });
 export type Manifest = z.infer<typeof Manifest>;
 

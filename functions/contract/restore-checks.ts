@@ -38,6 +38,23 @@ const CurrentCluster = z
   .partial();
 export type CurrentCluster = z.infer<typeof CurrentCluster>;
 
+/** `at` is the time of the backup's data, as Unix time in milliseconds. */
+const SeenBackup = z.object({ name: z.string(), bucket: z.string(), at: z.number() });
+
+/** A backup and the number of its keys without a TTL. */
+const CountedBackup = SeenBackup.extend({ keys: z.number() });
+export type CountedBackup = z.infer<typeof CountedBackup>;
+
+/** The backups that a Region is known to have had in full. */
+const BackupInventory = z.object({
+  /** `damagedAt` is when a check first found that the backup was no longer complete. */
+  backups: z.array(SeenBackup.extend({ damagedAt: z.number().optional() })),
+  peak: CountedBackup.optional(),
+  /** `keep` × `every` at the time of the check. */
+  retentionMs: z.number(),
+});
+export type BackupInventory = z.infer<typeof BackupInventory>;
+
 /** The latest check of the prerequisites for a restore. */
 export const RestoreCheck = z.object({
   checkedAt: Instant,
@@ -49,6 +66,7 @@ export const RestoreCheck = z.object({
    * findings.
    */
   present: CurrentCluster.extend({ seenAt: Instant }).optional().catch(undefined),
+  inventory: BackupInventory.optional().catch(undefined),
 });
 export type RestoreCheck = z.infer<typeof RestoreCheck>;
 

@@ -4,8 +4,9 @@ import { parameters } from '../aws/parameters.ts';
 import type { BackupPorts } from '../backup-ports.ts';
 import { getManifestKey } from '../backups/backup-names.ts';
 import { getBackedUpCache } from '../backups/cache-entry.ts';
-import { listExpiredBackups, markAbandonedClusterBackups } from '../backups/choose-backup.ts';
+import { markAbandonedClusterBackups } from '../backups/choose-backup.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
+import { listBackupsToPrune } from '../backups/peak.ts';
 import { getTestClusterId, isTestedInRegion, listClusterIdsInRegion } from '../contract/backup-clusters.ts';
 import { BackupInput, type PruneResult } from '../contract/backup-run.ts';
 import type { Settings } from '../contract/settings.ts';
@@ -42,7 +43,7 @@ export const pruneBackups =
       await readBackups(ports, settings, backup.cache),
       valueOrUndefined(published),
     );
-    const expiredBackups = listExpiredBackups(backups, { ...cache, now: ports.clock.now() });
+    const expiredBackups = listBackupsToPrune(backups, { ...cache, now: ports.clock.now() });
     for (const { name, bucket, keys } of expiredBackups) {
       // Delete the manifest first. A backup does not exist without it, so a partly deleted backup never looks complete.
       const manifest = getManifestKey(name);

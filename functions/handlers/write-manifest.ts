@@ -9,8 +9,9 @@ import { type BackedUpEntry, getBackedUpEntry } from '../backups/cache-entry.ts'
 import { markAbandonedClusterBackups, type StoredBackup } from '../backups/choose-backup.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
 import { readLosses, toClusterRecordKey } from '../backups/io/records.ts';
+import { compareWithPeak } from '../backups/peak.ts';
 import { buildManifest, markAccepted } from '../backups/take/build-manifest.ts';
-import { checkAbandonedSource, evaluateBackup } from '../backups/take/suspect-backup.ts';
+import { checkAbandonedSource, checkReplacedSource, evaluateBackup } from '../backups/take/suspect-backup.ts';
 import { type Backup, BackupInput, type WrittenManifest } from '../contract/backup-run.ts';
 import { deploymentNames } from '../contract/deployment.ts';
 import { BackupFailed } from '../contract/errors.ts';
@@ -87,7 +88,17 @@ const createManifest = async (
     { region, id: source.replicationGroupId },
     { cache: cacheEntry.cache, inUse, takenAt },
   );
-  return { ...manifest, ...(abandonedSourceResult ?? evaluateBackup(manifest, history)) };
+  return {
+    ...manifest,
+    ...compareWithPeak(manifest, history),
+    ...(abandonedSourceResult ?? checkContents(manifest, history)),
+  };
+};
+
+/** A drop in the key count comes first, because its page may have to open an incident. */
+const checkContents: typeof checkReplacedSource = (manifest, history) => {
+  const verdict = evaluateBackup(manifest, history);
+  return verdict.doubt === undefined ? checkReplacedSource(manifest, history) : verdict;
 };
 
 /** A quick backup of a datastore may finish before the preceding key loss has been paged. */

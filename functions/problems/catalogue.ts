@@ -39,6 +39,8 @@ export interface ProblemDefinition {
   readonly dataLossFollowUp?: Advice;
   /** Every occurrence matters, so the problem is paged again if it recurs or its detail changes. */
   readonly isEvent?: true;
+  /** The problem is often intended and nothing gets worse, so there are no reminders. */
+  readonly isPagedOnce?: true;
   /** The task for when the problem is resolved, if its effects outlast it. */
   readonly followUp?: Advice;
   /** Set if the problem is only listed and never paged. */
@@ -576,6 +578,16 @@ export const restoreFindings = {
     summary: 'a cluster is blocking the next restore test',
     action: 'Delete it.',
     opensIncident: true,
+  },
+  BackupDamaged: {
+    summary: 'a backup is damaged or was deleted early',
+    action: 'Find out what changed the bucket, and take a new backup.',
+    opensIncident: true,
+  },
+  CacheShrunk: {
+    summary: 'the cache has had fewer than half of its keys without a TTL for over a week',
+    action: 'Load the missing keys, or accept a new backup.',
+    isPagedOnce: true,
   },
   // The first is paged by the `backup-age` alarm, and the second by the test itself.
   NoBackup: { summary: 'there is no complete backup', action: 'Start one.', blocksFailover: true, pagedBy: 'nobody' },

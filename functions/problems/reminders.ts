@@ -23,6 +23,7 @@ export const isReminderDue = ({ since, pagedAt, now }: PagedProblem, [minMs, max
 
 /** A difference stays hourly unless all clients are known to be able to write. */
 export const getWaitRange = (problem: Problem, availability: Availability | undefined): WaitRange => {
+  if (getProblemDefinition(problem).isPagedOnce) return [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
   if (isPagedDaily(problem)) return [dayMs, isBlocking(problem) ? dayMs : 7 * dayMs];
   const areAllServed = availability?.state === 'served' && !availability.misled?.length && !availability.dns;
   return areAllServed && getProblemDefinition(problem).allowsWrites ? hourlyToDaily : [hourMs, hourMs];

@@ -9,6 +9,7 @@ import {
   recoveryRegionSubjects,
 } from '../../../functions/backups/checks/findings.ts';
 import { formatUntestedWarning } from '../../../functions/backups/checks/restore-test-status.ts';
+import { listShrinkageFindings } from '../../../functions/backups/checks/stored-backups.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { getRemainingKeysBound } from '../../../functions/backups/contents.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
@@ -72,6 +73,9 @@ interface CacheReadiness extends LastCheck<RestoreFinding> {
   readonly isReady: boolean;
 }
 
+/** The name of the alarm that pages it. A restore would work, but would lose more writes than planned. */
+const staleBackup = 'backup-age';
+
 /**
  * Evaluates each Region that is configured for restores, and the recovery Region even if it is not. Backups, tests and
  * clusters reflect the current state. Everything else comes from the last check. Pure.
@@ -91,7 +95,7 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
   const isInUse = region === activeCluster?.region && getSpareId(cache, region) === undefined;
   const { check, tests } = { ...valueOrUndefined(journal) };
   const recordedFindings = (check?.findings ?? []).filter((item) => {
-    if (item.subject === 'backup') return backup?.outcome !== 'answered';
+    if (item.subject === 'backup' || item.subject === 'peak') return backup?.outcome !== 'answered';
     if (recoveryRegionSubjects.includes(item.subject))
       return cluster.outcome !== 'answered' && item.subject === 'cluster';
     // The cluster of a restore test always remains for a few minutes afterwards.
@@ -131,10 +135,16 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
     cacheState.sourceDatastore === undefined
       ? listMissingSettingFindings(valueOrUndefined(backup), { cache, region })
       : [];
+  // It concerns the cache, so one Region's row is enough.
+  const [lastGood, shrinkageRegion] = [
+    cacheState.lastGoodBackup,
+    cacheState.regions.find((each) => each.backup)?.region,
+  ];
   const otherFindings = [
     ...targetFindings,
     ...unusedClusterFindings,
     ...listBackupFindings(source, cacheState),
+    ...(lastGood && region === shrinkageRegion ? listShrinkageFindings(lastGood, cacheState) : []),
     ...recordedFindings,
     ...missingSettings,
     ...(region === cacheState.lastGoodBackup?.region ? [] : (cacheState.groupFindings ?? [])),
@@ -148,7 +158,7 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
     ...testCoverageFindings.map((item) => (todo ? { ...item, todo } : item)),
   ].map((item) => ({
     ...withSafeAction(item, cacheState),
-    isBlocking: isBlocking(item),
+    isBlocking: isBlocking(item) || item.reason === staleBackup,
   }));
   const findings = [...listOldClusterFindings(cacheState, region), ...restoreFindings];
   const stackFailure = isStackMissing(source.journal) ? 'the stack is not deployed' : undefined;
@@ -300,7 +310,7 @@ const listBackupFindings = ({ region, backup }: CacheRegion, cacheState: CacheSt
   const action = mayHaveLostKeys(cacheState)
     ? advice`Later backups are suspect. To see what to do, run: ${gdfCommand('status', name)}`
     : advice`Later backups are missing, or have not been copied to ${region}. To take one, run: ${gdfCommand('backup', name)}`;
-  return [{ reason: 'backup-age', subject: 'backup', detail, todo: print(deployment, action) }];
+  return [{ reason: staleBackup, subject: 'backup', detail, todo: print(deployment, action) }];
 };
 
 /**
@@ -383,7 +393,12 @@ export const summariseCacheReadiness = (results: readonly CacheReadiness[]): rea
 
 /** Whether a Region that is not ready needs only a backup. A restore without data may still work there. Pure. */
 export const lacksOnlyBackup = ({ failure, findings }: CacheReadiness): boolean =>
-  !failure && findings.every(({ reason, isBlocking }) => !isBlocking || reason === 'NoBackup');
+  !failure &&
+  findings.every(({ reason, isBlocking }) => !isBlocking || reason === 'NoBackup' || reason === staleBackup);
+
+/** Whether a restore would work, although its backup may be stale. Pure. */
+export const canRestore = ({ failure, findings }: CacheReadiness): boolean =>
+  !failure && findings.every(({ reason, isBlocking }) => !isBlocking || reason === staleBackup);
 
 /** Builds the row that shows whether a Region is ready for a restore. Pure. */
 export const buildCacheReadinessRow = (
@@ -433,6 +448,7 @@ const describeBlockers = (readiness: CacheReadiness): string => {
   const { findings, dataFrom } = readiness;
   if (!lacksOnlyBackup({ ...readiness, findings: findings.filter(({ reason }) => reason !== 'OldClusterInUse') }))
     return 'a restore would not work';
+  if (canRestore(readiness)) return 'the last good backup is too old';
   return dataFrom === undefined ? 'there is no good backup to restore' : 'a cluster in use is not backed up';
 };
 

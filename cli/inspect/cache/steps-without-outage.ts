@@ -30,7 +30,7 @@ import {
   isCacheWritable,
   listCacheDifferences,
 } from './cache-clients.ts';
-import { evaluateCacheReadiness, isBackupOfAnotherCluster, lacksOnlyBackup } from './cache-readiness.ts';
+import { canRestore, evaluateCacheReadiness, isBackupOfAnotherCluster, lacksOnlyBackup } from './cache-readiness.ts';
 import { listStatusTasks, toSituation } from './cache-situation.ts';
 import { hasOngoingWrites, listOldClusterSteps } from './old-clusters.ts';
 import type { CacheState } from './read-cache.ts';
@@ -212,7 +212,7 @@ const adviseOnBackups = (cacheState: CacheState): NextStep | undefined => {
     const step = buildReadyStep(name, 'blocker', `Another cluster in ${occupied.region} blocks a restore there.`);
     return isListedForCleanup(cacheState, occupied.region) ? { ...step, action: 'clean up', command: undefined } : step;
   }
-  const unready = readiness.filter(({ isReady }) => !isReady);
+  const unready = readiness.filter((each) => !canRestore(each));
   if (!unready.every(lacksOnlyBackup)) return buildReadyStep(name, 'blocker', 'A restore would not work.');
   const locations = unready.map(({ region }) => region).join(' or ');
   if (locations)

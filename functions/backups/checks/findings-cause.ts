@@ -2,7 +2,16 @@ import { type Cause, inAnyRegion, inRegion, staleCredentials } from '../../pagin
 import type { PersistentFindings } from './findings.ts';
 
 /** These concern the cache or the account's policies. The other subjects are resources of one Region. */
-const globalSubjects: readonly string[] = ['access', 'buckets', 'endpoint', 'login', 'password', 'upgrade', 'versions'];
+const globalSubjects: readonly string[] = [
+  'access',
+  'buckets',
+  'endpoint',
+  'files',
+  'login',
+  'password',
+  'upgrade',
+  'versions',
+];
 
 /** Returns the cause that a page of findings may share with others. Only pages with the same subjects share one. */
 export const getFindingsCause = ({ reason, findings }: PersistentFindings): Cause => {

@@ -39,7 +39,9 @@ export const buildFindingsPage = (context: PageContext, problem: PersistentFindi
       ...findings.map((finding, index) =>
         parseStoredAdvice(index === 0 ? withFullStop(finding.detail) : formatRestoreFinding(finding)),
       ),
-      `This page repeats ${wouldRestoreFail ? 'daily' : 'after a day, and then less often'}.`,
+      getProblemDefinition(problem).isPagedOnce
+        ? 'This page is not repeated.'
+        : `This page repeats ${wouldRestoreFail ? 'daily' : 'after a day, and then less often'}.`,
     ],
     requests:
       wouldRestoreFail && isConfigured

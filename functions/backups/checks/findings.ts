@@ -80,6 +80,8 @@ export const describePassedTest = (pass: NonNullable<LastTests['passed']>, now: 
  */
 const getPageDelayMs = ({ reason, subject }: RestoreFinding): number => {
   if (reason === 'NotChecked') return isFailedCheck({ reason, subject }) ? 2 * hourMs : Number.POSITIVE_INFINITY;
+  // Damage is not transient, and the next backup would resolve the finding before it was paged.
+  if (reason === 'BackupDamaged') return 0;
   return { testCluster: 2 * hourMs, cluster: dayMs, addresses: dayMs, refuge: hourMs }[subject] ?? defaultPageDelayMs;
 };
 

@@ -8,7 +8,6 @@ import {
 } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
-import { metrics } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { RestoreCheck, RestoreFinding } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
@@ -17,14 +16,13 @@ import { isOngoing } from '../../paging/outage-log.ts';
 import type { SharedIncidents } from '../../paging/shared-incidents.ts';
 import { isBlocking } from '../../problems/problem.ts';
 import { attempt, isDenial, valueOrUndefined } from '../../shared/call-result.ts';
-import { hourMs, minuteMs } from '../../shared/time.ts';
+import { minuteMs } from '../../shared/time.ts';
 import { readRegionParameter } from '../../state/io/read-published.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import { getFirstCluster, getPublishedCluster } from '../../state/published-cluster.ts';
 import { getBackedUpEntry } from '../cache-entry.ts';
 import {
   buildDenialFinding,
-  buildNoBackupFinding,
   type Finding,
   groupPersistentFindings,
   isFailedCheck,
@@ -36,15 +34,14 @@ import {
 } from '../checks/findings.ts';
 import { getFindingsCause, getFindingsStart } from '../checks/findings-cause.ts';
 import { buildFindingsPage, buildFindingsResolvedPage } from '../checks/findings-pages.ts';
-import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
 import { getLastKnownState } from '../restore/last-known-state.ts';
 import { getUnprovenNodeType, toCurrentNodeType } from '../restore/node-types.ts';
 import { getScaledUpNodeType, listRetiredTypeWarnings } from '../restore/warnings.ts';
 import { listClusterFindings } from '../situation/readiness.ts';
 import { buildSituation, toActiveCluster } from '../situation/situation.ts';
 import { markUnreported } from '../situation/slots.ts';
+import { type BackupsCheck, checkBackups } from './check-backups.ts';
 import { archiveRestoreRecords } from './lineage.ts';
-import { readBackups } from './read-backups.ts';
 import { checkRestorePassword, findRestoreBlockers } from './read-prerequisites.ts';
 import { readClusterFacts } from './read-situation.ts';
 import { readCurrentCluster } from './read-warnings.ts';
@@ -82,12 +79,6 @@ export const passIntervalMs = 5 * minuteMs;
 const checkIntervalMs = 52 * minuteMs;
 
 /**
- * The age that is published when there is no backup. All data would be lost, so it is one year, which exceeds every
- * threshold.
- */
-const noBackupHours = 8760;
-
-/**
  * Runs one pass for one cache: cleans up after a test, checks the restore prerequisites if due, and pages persistent
  * findings. Returns the latest backup's age in hours, if it was measured. A failed page is retried in the next pass.
  */
@@ -109,7 +100,9 @@ export const checkRestoreReadiness = async (
   const previousFindings = previous?.findings ?? [];
   const hourlyFindings = previousFindings.filter(({ subject }) => !everyPassSubjects.includes(subject));
   const isCheckRecent = previous?.settings === hash && now.getTime() - Date.parse(previous.checkedAt) < checkIntervalMs;
-  const needsRecheck = hourlyFindings.some((finding) => isBlocking(finding) || isFailedCheck(finding));
+  const needsRecheck = hourlyFindings.some(
+    (finding) => isBlocking(finding) || isFailedCheck(finding) || finding.reason === 'BackupDamaged',
+  );
   const reusableCheck = !isOnDemand && isCheckRecent && !needsRecheck ? previous : undefined;
   const parameter = valueOrUndefined(published);
   const inUse = parameter ? getPublishedCluster(cache, parameter) : getFirstCluster(cache, cache.home);
@@ -133,10 +126,12 @@ export const checkRestoreReadiness = async (
     ...testClusterFindings,
   ];
   const present = checkResult?.present ?? previous?.present;
+  const inventory = checkResult?.inventory ?? previous?.inventory;
   const after = {
     checkedAt: reusableCheck?.checkedAt ?? now.toISOString(),
     settings: hash,
     ...(present && { present }),
+    ...(inventory && { inventory }),
   };
   const findings = trackFindings(previousFindings, { findings: currentFindings, now });
   const mayPage = findings.length + previousFindings.length > 0;
@@ -177,26 +172,17 @@ const runHourlyCheck = async (
   ports: RestoreReadinessPorts,
   settings: Settings,
   { name, cache, parameter, inUse, previous }: CheckInput,
-) => {
+): Promise<BackupsCheck & Pick<RestoreCheck, 'present'>> => {
   const { region } = settings;
   const restore = cache.restore[region];
-  if (!restore) return { ageHours: undefined, findings: [] };
+  if (!restore) return { findings: [] };
   const seenAt = ports.clock.now().toISOString();
-  const [backupsResult, cluster, tests] = await Promise.all([
-    attempt(() => readBackups(ports, settings, name)),
+  const [{ backups, manifest, ...backupsCheck }, cluster, tests] = await Promise.all([
+    checkBackups(ports, settings, { name, cache, parameter, previous: previous?.inventory }),
     inUse && readCurrentCluster(ports, inUse),
     attempt(() => readLastTests(ports.journal, name)).then(valueOrUndefined),
   ]);
-  if (backupsResult.outcome !== 'answered') {
-    const detail = `The backups could not be read: ${backupsResult.detail}`;
-    if (!isDenial(backupsResult.code)) throw new Error(`${name}: ${detail}`);
-    return { ageHours: undefined, findings: [buildDenialFinding('buckets', detail)] };
-  }
-  const backups = backupsResult.value;
-  const manifest = findLatestGoodBackup(markAbandonedClusterBackups(backups, parameter))?.manifest;
-  const ageHours = manifest ? (ports.clock.now().getTime() - Date.parse(manifest.dataFrom)) / hourMs : noBackupHours;
-  const value = { name: metrics.backupAge, value: ageHours, highResolution: false };
-  ports.meter.record([value], { [metrics.dimension]: name });
+  if (!backups) return backupsCheck;
   const state = cluster ? getLastKnownState(cluster, { check: previous, backups }) : {};
   const nodeType =
     manifest && getKindTraits(cache).hasNodes
@@ -219,13 +205,9 @@ const runHourlyCheck = async (
     ({ subject }) => !isInPlace || subject !== 'addresses',
   );
   return {
-    ageHours,
+    ...backupsCheck,
     present: cluster?.runs && { ...cluster, seenAt },
-    findings: [
-      ...(manifest ? [] : [buildNoBackupFinding(settings.config, { name, region })]),
-      ...blockers,
-      ...listRetiredTypeWarnings(nodeType),
-    ],
+    findings: [...backupsCheck.findings, ...blockers, ...listRetiredTypeWarnings(nodeType)],
   };
 };
 

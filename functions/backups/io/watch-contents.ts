@@ -16,7 +16,13 @@ import { adviseRollback } from '../situation/key-loss.ts';
 import { getValue } from '../situation/known.ts';
 import { getRegionFacts } from '../situation/situation.ts';
 import { buildClusterReturnedPage } from '../watch/cache-pages.ts';
-import { applyContentsCheck, applyReplacement, hasHadClients, withPendingCount } from '../watch/cluster-record.ts';
+import {
+  applyContentsCheck,
+  applyReplacement,
+  hasHadClients,
+  withPendingCount,
+  withReplacementLoss,
+} from '../watch/cluster-record.ts';
 import { findIncidentExpectingLoss } from '../watch/expected-loss.ts';
 import type { CacheAvailability } from '../watch/observation.ts';
 import { listPendingLosses, markLossPaged, type PendingLoss, withUnsavedCheck } from '../watch/pending-losses.ts';
@@ -42,9 +48,10 @@ export const watchClusters = async (
     const status = valueOrUndefined(member)?.status;
     const replacement = { isInUse: pass.isInUse && id === pass.localCluster.id, isDeleting: status === 'deleting' };
     if (replacement.isDeleting || isClusterAbsent(member) || status === 'creating')
-      await updateClusterRecord(ports.journal, toClusterRecordKey(cacheEntry, id), (record) =>
-        applyReplacement(withPendingCount(record, false), replacement),
-      );
+      await updateClusterRecord(ports.journal, toClusterRecordKey(cacheEntry, id), (record) => {
+        const updated = applyReplacement(withPendingCount(record, false), replacement);
+        return replacement.isInUse ? withReplacementLoss(updated, pass.now) : updated;
+      });
     else if (isSameCluster(pass.inUse, { region, id })) {
       if (condition === 'dead') await recordPendingCount(ports, cacheEntry, { id, isPending: true });
     } else if (isClusterDown(condition) && isUsableStatus(status))

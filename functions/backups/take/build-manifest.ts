@@ -88,4 +88,7 @@ const getInheritedSettings = ({
 };
 
 /** Returns the manifest of a backup that an operator has accepted. */
-export const markAccepted = ({ doubt: _, ...manifest }: Manifest): Manifest => ({ ...manifest, accepted: true });
+export const markAccepted = ({ doubt: _, low: __, ...manifest }: Manifest): Manifest => ({
+  ...manifest,
+  accepted: true,
+});

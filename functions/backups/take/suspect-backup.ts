@@ -1,4 +1,4 @@
-import { type Cluster, getSpareId, type WithClusters } from '../../contract/backup-clusters.ts';
+import { type Cluster, getSpareId, listClusterIdsInRegion, type WithClusters } from '../../contract/backup-clusters.ts';
 import type { Backup, WrittenManifest } from '../../contract/backup-run.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { isUrgentLoss, type KeyLoss } from '../../contract/lineage.ts';
@@ -72,6 +72,21 @@ export const evaluateBackup = (
   const mayHideLoss =
     !losses && !afterMove && olderBackups.some(({ at, manifest }) => at > lastGoodBackup.at && manifest?.doubt);
   return mayHideLoss ? { doubt: 'it follows a suspect backup, and the journal could not be read', isQuiet: true } : {};
+};
+
+/**
+ * Marks a backup as suspect if its cluster has taken the place of the last good backup's cluster in the configuration.
+ * A replacement with a new ID causes no outage, so no check has recorded it as a loss.
+ */
+export const checkReplacedSource = (
+  { region, clusterId }: Manifest,
+  { cache, backups, afterMove }: BackupHistory & { readonly cache: WithClusters },
+): Pick<WrittenManifest, 'doubt' | 'isQuiet'> => {
+  const lastGood = findLatestGoodBackup(backups)?.manifest;
+  const previousId = lastGood?.region === region ? lastGood.clusterId : undefined;
+  return afterMove || previousId === undefined || listClusterIdsInRegion(cache, region).includes(previousId)
+    ? {}
+    : { doubt: `it comes from ${clusterId}, which has replaced ${previousId}`, isQuiet: true };
 };
 
 interface PublishedState {

@@ -56,16 +56,20 @@ export const applyContentsCheck = (storedRecord: ClusterRecord, check: ContentsC
   );
   if (shards.length === 0 || shards.length < read.length) return before;
   const at = now.toISOString();
+  const replacement = before.losses?.find(({ isUncounted }) => isUncounted);
   const record = {
     ...withPendingCount(before, false),
+    ...(replacement && { losses: before.losses?.map(({ isUncounted: _, ...loss }) => loss) }),
     shards,
     at: shards.some(({ expiring }) => expiring) ? at : undefined,
   };
   const keyLoss = detectLoss(before, { ...check, shards });
-  const since = new Date(now.getTime() - checkIntervalMs).toISOString();
+  const since = replacement?.since ?? new Date(now.getTime() - checkIntervalMs).toISOString();
   if (!keyLoss) return record;
   const { isFlush, isFullFlush, ...details } = keyLoss;
-  return withLoss(record, { since, at, isFlush, isFullFlush, pendingPage: { ...details, shardCount: shards.length } });
+  const pendingPage = { ...details, shardCount: shards.length };
+  const losses = withoutUncountedLoss(before);
+  return withLoss({ ...record, losses }, { since, at, isFlush, isFullFlush, pendingPage });
 };
 
 const detectLoss = (
@@ -107,6 +111,22 @@ export const applyReplacement = (
   ...(isInUse ? record : { shards: [] }),
   restored: isDeleting && isAwaitingCutover(record) ? undefined : record.restored,
 });
+
+/**
+ * Records that the cluster that clients use is gone or is being created, because the checks may be unable to connect to
+ * its replacement and count the keys. Each pass moves the loss forward, so that it separates the old cluster's backups
+ * from the new one's, however often the cluster is replaced. A restore's own cluster is no loss.
+ */
+export const withReplacementLoss = (record: ClusterRecord, now: Date): ClusterRecord => {
+  const at = now.toISOString();
+  // A restore may have moved the clients since this pass read the cluster.
+  if (isAwaitingCutover(record) || (record.restored?.usedAt ?? '') >= at) return record;
+  const loss = { since: at, at, isFlush: false, isUncounted: true };
+  return withLoss({ ...record, losses: withoutUncountedLoss(record) }, loss);
+};
+
+const withoutUncountedLoss = ({ losses }: ClusterRecord): ClusterRecord['losses'] =>
+  losses?.filter(({ isUncounted }) => !isUncounted);
 
 /** Whether the cluster that a run moves clients to was created empty and has never had clients. */
 export const startsEmpty = ({ empty, isFirstUseOfEmpty }: StartedRestore): boolean =>

@@ -7,6 +7,7 @@ import {
   hasHadClients,
   hasMovedClients,
   toRestoredRecord,
+  withReplacementLoss,
 } from '../../../functions/backups/watch/cluster-record.ts';
 import { type ClusterRecord, withLoss } from '../../../functions/contract/lineage.ts';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
@@ -129,4 +130,18 @@ test('neither a test, nor a held run, nor a second publication moves clients', (
 
 test('a loss is recorded once', () => {
   expect(withLoss(withLoss(full, loss), loss).losses).toEqual([loss]);
+});
+
+test('a replacement is one loss, which dates from when the cluster was last missing, however late it is counted', () => {
+  const [first, last] = [new Date(now.getTime() - 7_200_000), new Date(now.getTime() - 3_600_000)];
+  const replaced = withReplacementLoss(withReplacementLoss(full, first), last);
+  const uncounted = { since: last.toISOString(), at: last.toISOString(), isFlush: false };
+  expect(replaced.losses).toEqual([{ ...uncounted, isUncounted: true }]);
+  expect(check(replaced, [shard(0, restarted)]).losses).toMatchObject([{ since: uncounted.since, pendingPage: {} }]);
+  expect(check(replaced, [shard(1_000_000, restarted)]).losses).toEqual([uncounted]);
+});
+
+test('a cluster that a restore creates is no loss', () => {
+  const records = [restored, used].map((each) => ({ ...full, restored: each }));
+  expect(records.map((record) => withReplacementLoss(record, now))).toEqual(records);
 });

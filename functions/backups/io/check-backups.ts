@@ -1,0 +1,69 @@
+import type { BackupPorts } from '../../backup-ports.ts';
+import type { BackedUpCache } from '../../contract/backups.ts';
+import type { Manifest } from '../../contract/manifest.ts';
+import { metrics } from '../../contract/names.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { BackupInventory } from '../../contract/restore-checks.ts';
+import type { Settings } from '../../contract/settings.ts';
+import { attempt, isDenial } from '../../shared/call-result.ts';
+import { hourMs } from '../../shared/time.ts';
+import { buildDenialFinding, buildNoBackupFinding, type Finding } from '../checks/findings.ts';
+import { checkForDamage, listShrinkageFindings } from '../checks/stored-backups.ts';
+import { findLatestGoodBackup, markAbandonedClusterBackups, type StoredBackup } from '../choose-backup.ts';
+import { readBackups } from './read-backups.ts';
+
+interface BackupsCheckInput {
+  readonly name: string;
+  readonly cache: BackedUpCache;
+  readonly parameter: PublishedEndpoint | undefined;
+  /** The `inventory` from the last check. */
+  readonly previous: BackupInventory | undefined;
+}
+
+/** Has only `findings` if access to the buckets was denied. */
+export interface BackupsCheck {
+  readonly findings: readonly Finding[];
+  readonly ageHours?: number;
+  readonly backups?: readonly StoredBackup[];
+  /** The manifest of the last good backup. */
+  readonly manifest?: Manifest | undefined;
+  readonly inventory?: BackupInventory;
+}
+
+/**
+ * The age that is published when there is no backup. All data would be lost, so it is one year, which exceeds every
+ * threshold.
+ */
+const noBackupHours = 8760;
+
+/** Publishes the age of this Region's last good backup, and checks the stored backups. Needs no restore settings. */
+export const checkBackups = async (
+  ports: Pick<BackupPorts, 'clock' | 'meter' | 'objects'>,
+  settings: Settings,
+  { name, cache, parameter, previous }: BackupsCheckInput,
+): Promise<BackupsCheck> => {
+  const result = await attempt(() => readBackups(ports, settings, name));
+  if (result.outcome !== 'answered') {
+    const detail = `The backups could not be read: ${result.detail}`;
+    if (!isDenial(result.code)) throw new Error(`${name}: ${detail}`);
+    return { findings: [buildDenialFinding('buckets', detail)] };
+  }
+  const { config: deployment, region } = settings;
+  const [backups, now] = [markAbandonedClusterBackups(result.value, parameter), ports.clock.now()];
+  const manifest = findLatestGoodBackup(backups)?.manifest;
+  const ageHours = manifest ? (now.getTime() - Date.parse(manifest.dataFrom)) / hourMs : noBackupHours;
+  const value = { name: metrics.backupAge, value: ageHours, highResolution: false };
+  ports.meter.record([value], { [metrics.dimension]: name });
+
+  const context = { deployment, name, cache, region, now, previous };
+  const { inventory, findings: damage } = checkForDamage(backups, context);
+  // One email is enough. It comes from the Region that takes the backups, unless only the other one checks them.
+  const reportsShrinkage =
+    manifest && (manifest.region === region || (cache.restore[region] && !cache.restore[manifest.region]));
+  const findings = [
+    ...(manifest ? [] : [buildNoBackupFinding(deployment, { name, region })]),
+    ...damage,
+    ...(reportsShrinkage ? listShrinkageFindings(manifest, context) : []),
+  ];
+  return { ageHours, backups, manifest, inventory, findings };
+};
