@@ -48,11 +48,19 @@ export const InheritedSettings = z.object({
   autoMinorVersionUpgrade: z.boolean().optional(),
   /** The cluster accepts clients with and without TLS. ElastiCache calls that mode `preferred`. */
   isTlsOptional: z.boolean().optional(),
+  /** The cluster has no encryption at rest. A manifest from 0.7.0 or older lacks this and `lacksMultiAz`. */
+  isUnencrypted: z.boolean().optional(),
   /** Absent if unknown. Values that cannot be parsed must not invalidate the other settings. */
   tags: Tags.optional().catch(undefined),
   logs: z.array(LogDelivery).optional().catch(undefined),
 });
 export type InheritedSettings = z.infer<typeof InheritedSettings>;
+
+/** The settings of the cluster with the home Region's first ID, as in `ClusterSettings`. */
+export const OriginalSettings = z
+  .object({ isUnencrypted: z.boolean(), parameterGroup: z.string(), kmsKey: z.string(), networkType: z.string() })
+  .partial();
+export type OriginalSettings = z.infer<typeof OriginalSettings>;
 
 /** All settings that a backup records. The additional settings depend on resources in the cluster's Region. */
 export const ClusterSettings = InheritedSettings.extend({
@@ -69,9 +77,9 @@ export const ClusterSettings = InheritedSettings.extend({
   logsElsewhere: InheritedSettings.shape.logs,
   areTagsUnknown: z.boolean().optional(),
   tls: z.boolean().optional(),
-  /** The cluster has no encryption at rest. A manifest from 0.7.0 or older lacks this and `lacksMultiAz`. */
-  isUnencrypted: z.boolean().optional(),
   lacksMultiAz: z.boolean().optional(),
+  /** Passed from manifest to manifest, because a failback restores a backup of another cluster. */
+  original: OriginalSettings.optional().catch(undefined),
 });
 export type ClusterSettings = z.infer<typeof ClusterSettings>;
 

@@ -12,7 +12,7 @@ import { clearPreviousClusterRecord, recordClusterCreation } from '../backups/io
 import { readBackups } from '../backups/io/read-backups.ts';
 import { buildCreateRequest } from '../backups/restore/create-cluster-request.ts';
 import { chooseSettingsBackup, describeOrigin } from '../backups/restore/empty.ts';
-import { listAttemptsWithoutUpgrade, listCreateAttempts } from '../backups/restore/fallback-requests.ts';
+import { listAllAttempts } from '../backups/restore/fallback-requests.ts';
 import { formatAwsCommand } from '../contract/advice.ts';
 import { getTestClusterId, isTestedInRegion } from '../contract/backup-clusters.ts';
 import { ClusterRefused } from '../contract/errors.ts';
@@ -55,17 +55,17 @@ export const createCluster =
     if ('none' in backup) throw new ClusterRefused(backup.none);
     const identity = { replicationGroupId: id, ...(test && { testedBy: execution.name }) };
     const options = { cache, region, nodeType: plannedRequest?.nodeType, empty, identity };
-    const [request, backupEngineRequest] = [
-      buildCreateRequest(backup, { ...options, runningEngine: plannedRequest }),
-      buildCreateRequest(backup, options),
-    ];
-    if (!request || !backupEngineRequest) throw new ClusterRefused(`no restore is configured in ${region}`);
+    const build = ({ upgrade = false, group = false }) =>
+      buildCreateRequest(backup, {
+        ...options,
+        runningEngine: upgrade ? undefined : plannedRequest,
+        omitsInheritedGroup: group,
+      });
+    const request = build({});
+    if (!request) throw new ClusterRefused(`no restore is configured in ${region}`);
     // The cluster itself has a password only if it has no user group.
     const credentials = request.userGroups ? undefined : await secrets.credentials(restore.cache, region);
-    const attempts = [
-      ...listCreateAttempts(request, config.tags),
-      ...listAttemptsWithoutUpgrade({ order: request, ofBackup: backupEngineRequest }, config.tags),
-    ];
+    const attempts = listAllAttempts(request, { build, deploymentTags: config.tags });
     const createInput = { attempts, authToken: credentials?.password };
     await clearPreviousClusterRecord(ports, settings, restore);
     const missingSettingsNote = await createClusterWithFallback(clusters, createInput).catch(async (error: unknown) => {

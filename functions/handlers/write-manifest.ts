@@ -10,7 +10,7 @@ import { markAbandonedClusterBackups, type StoredBackup } from '../backups/choos
 import { readBackups } from '../backups/io/read-backups.ts';
 import { readLosses, toClusterRecordKey } from '../backups/io/records.ts';
 import { compareWithPeak } from '../backups/peak.ts';
-import { buildManifest, markAccepted } from '../backups/take/build-manifest.ts';
+import { buildManifest, markAccepted, withOriginalSettings } from '../backups/take/build-manifest.ts';
 import { checkAbandonedSource, checkReplacedSource, evaluateBackup } from '../backups/take/suspect-backup.ts';
 import { type Backup, BackupInput, type WrittenManifest } from '../contract/backup-run.ts';
 import { deploymentNames } from '../contract/deployment.ts';
@@ -89,7 +89,7 @@ const createManifest = async (
     { cache: cacheEntry.cache, inUse, takenAt },
   );
   return {
-    ...manifest,
+    ...withOriginalSettings(manifest, { ...exportResult, cache: cacheEntry.cache }),
     ...compareWithPeak(manifest, history),
     ...(abandonedSourceResult ?? checkContents(manifest, history)),
   };

@@ -190,7 +190,7 @@ const toCreateInput = (request: CreateClusterRequest): CreateReplicationGroupCom
   SecurityGroupIds: [...request.securityGroups],
   TransitEncryptionEnabled: request.tls,
   ...(request.kept?.isTlsOptional && { TransitEncryptionMode: 'preferred' }),
-  AtRestEncryptionEnabled: true,
+  AtRestEncryptionEnabled: !request.kept?.isUnencrypted,
   ...(request.parameterGroup !== undefined && { CacheParameterGroupName: request.parameterGroup.toLowerCase() }),
   ...(request.userGroups && { UserGroupIds: request.userGroups.map((id) => id.toLowerCase()) }),
   ...(request.kmsKey !== undefined && { KmsKeyId: request.kmsKey }),

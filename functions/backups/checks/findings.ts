@@ -8,7 +8,7 @@ import type { restoreFindings } from '../../problems/catalogue.ts';
 import { isBlocking, type Problem, toProblemName } from '../../problems/problem.ts';
 import { toSentence, withFullStop } from '../../shared/sentence.ts';
 import { dayMs, formatDateTime, formatDuration, hourMs, minuteMs } from '../../shared/time.ts';
-import { buildCreateRequest, listMissingSettings } from '../restore/create-cluster-request.ts';
+import { buildCreateRequest, findDroppedResources, listMissingSettings } from '../restore/create-cluster-request.ts';
 
 export type Finding = RestoreFinding & { readonly reason: keyof typeof restoreFindings };
 
@@ -61,9 +61,19 @@ export const listMissingSettingFindings = (
   // No setting depends on the bucket.
   const request = manifest && buildCreateRequest({ manifest, bucket: '' }, target);
   const missingSettings = request ? listMissingSettings(manifest, request) : [];
-  if (missingSettings.length === 0) return [];
+  if (!request || missingSettings.length === 0) return [];
   const detail = `A restored cluster would lack these features, which the cache had at its last backup: ${missingSettings.join(', ')}`;
-  const remedy = 'Check whether you need them. The runbook explains how to add them.';
+  const { parameterGroup, kmsKey } = findDroppedResources(manifest.settings, request);
+  const { region } = target;
+  const localKey = kmsKey?.split(':')[3] === region ? kmsKey : `<the ARN of a key in ${region}>`;
+  const lines = [
+    ...(parameterGroup ? [`parameterGroup: '<a group in ${region} with the same parameters>'`] : []),
+    ...(kmsKey ? [`kmsKey: '${localKey}'`] : []),
+  ];
+  const remedy =
+    lines.length > 0
+      ? `Add ${lines.join(' and ')} to restore.${region}, and deploy.`
+      : 'Check whether you need them. The runbook explains how to add them.';
   return [{ reason: 'RestoreDiffers', subject: 'settings', detail, todo: remedy }];
 };
 

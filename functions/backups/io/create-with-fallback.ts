@@ -1,7 +1,11 @@
 import type { Clusters } from '../../backup-ports.ts';
 import { ClusterRefused } from '../../contract/errors.ts';
 import { withFullStop } from '../../shared/sentence.ts';
-import { type CreateAttempt, mayBeDueToOptionalSettings } from '../restore/fallback-requests.ts';
+import {
+  type CreateAttempt,
+  isParameterGroupMissing,
+  mayBeDueToOptionalSettings,
+} from '../restore/fallback-requests.ts';
 
 /**
  * Sends the create requests in order until ElastiCache accepts one. Resolves to a message for the operator if the
@@ -12,13 +16,17 @@ export const createClusterWithFallback = async (
   { attempts, authToken }: { readonly attempts: readonly CreateAttempt[]; readonly authToken: string | undefined },
 ): Promise<string | undefined> => {
   const rejections: ClusterRefused[] = [];
+  const missingGroups = new Set<string | undefined>();
   for (const { request, omitted: omittedSettings } of attempts) {
+    if (missingGroups.has(request.parameterGroup)) continue;
     try {
       await clusters.create(request, authToken);
       if (omittedSettings.length === 0) return undefined;
       return `${request.replicationGroupId} is being created without ${omittedSettings.join(' and ')}. Add the missing settings manually once the cluster is available. ElastiCache returned ${formatRejections(rejections)}`;
     } catch (error) {
-      if (!(error instanceof ClusterRefused) || !mayBeDueToOptionalSettings(error.message)) throw error;
+      if (!(error instanceof ClusterRefused)) throw error;
+      if (isParameterGroupMissing(error.message)) missingGroups.add(request.parameterGroup);
+      else if (!mayBeDueToOptionalSettings(error.message)) throw error;
       rejections.push(error);
     }
   }

@@ -3,11 +3,12 @@ import type { BackedUpCache } from '../../contract/backups.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Engine } from '../../contract/manifest.ts';
-import { InheritedSettings, type Manifest } from '../../contract/manifest.ts';
+import { type ClusterSettings, InheritedSettings, type Manifest } from '../../contract/manifest.ts';
 import type { CreateClusterRequest } from '../../contract/restore.ts';
 import type { CompleteBackup } from '../choose-backup.ts';
 import { withUpgrade } from './engine.ts';
 import { toCurrentNodeType } from './node-types.ts';
+import { getOriginalSettings, isOriginalCluster } from './original-cluster.ts';
 
 interface CreateOptions {
   readonly cache: BackedUpCache;
@@ -16,10 +17,9 @@ interface CreateOptions {
   /** The engine that the cache currently runs. It is used only if it is an upgrade. */
   readonly runningEngine?: Engine | undefined;
   readonly empty?: boolean | undefined;
-  /**
-   * The ID, if it is not the Region's first one. The ID and `testedBy` are the only differences between a test and a
-   * real restore.
-   */
+  /** Leave out the cache's parameter group, unless the configuration names it. */
+  readonly omitsInheritedGroup?: boolean;
+  /** The ID, if it is not the Region's first one. */
   readonly identity?: Pick<CreateClusterRequest, 'replicationGroupId' | 'testedBy'> | undefined;
 }
 
@@ -29,7 +29,7 @@ interface CreateOptions {
  */
 export const buildCreateRequest = (
   backup: Pick<CompleteBackup, 'manifest' | 'bucket'>,
-  { cache, region, nodeType: requestedNodeType, runningEngine, empty, identity }: CreateOptions,
+  { cache, region, nodeType: requestedNodeType, runningEngine, empty, identity, omitsInheritedGroup }: CreateOptions,
 ): CreateClusterRequest | undefined => {
   const [manifest, bucket] = [withUpgrade(backup.manifest, runningEngine), backup.bucket];
   const { [region]: settings } = cache.restore;
@@ -44,9 +44,16 @@ export const buildCreateRequest = (
   const nodeType = getKindTraits(cache).hasNodes
     ? (requestedNodeType ?? toCurrentNodeType(settings.nodeType ?? manifest.nodeType))
     : undefined;
+  const inheritedGroup = omitsInheritedGroup ? undefined : findInheritedGroup(manifest, { cache, region });
+  // Encrypting the original cluster would make Terraform replace it. A configured key asks for encryption.
+  const isUnencrypted =
+    isOriginalCluster(cache, { region, id: identity?.replicationGroupId ?? replicationGroupId }) &&
+    getOriginalSettings(manifest, cache)?.isUnencrypted === true &&
+    settings.kmsKey === undefined;
   return {
     ...(manifest.cluster && nodeType !== undefined && { parameterGroup: getClusterModeParameterGroup(manifest) }),
     ...configuredSettings,
+    ...(inheritedGroup && !settings.parameterGroup && { parameterGroup: inheritedGroup }),
     replicationGroupId,
     cache: manifest.cache,
     backup: empty ? emptyOrigin : manifest.backup,
@@ -64,11 +71,26 @@ export const buildCreateRequest = (
       kept: {
         ...getKeptSettings(manifest, { nodeType, tls }),
         ...(isTlsOptional && { isTlsOptional }),
+        ...(isUnencrypted && { isUnencrypted }),
         ...getLogSettings(region, manifest),
       },
     }),
     ...identity,
   };
+};
+
+/**
+ * Parameter groups are Regional, so a cluster gets the one that the cache last had in its Region. The group that
+ * ElastiCache generates for a member of a Global Datastore belongs to that datastore.
+ */
+const findInheritedGroup = (
+  manifest: Manifest,
+  { cache, region }: Pick<CreateOptions, 'cache' | 'region'>,
+): string | undefined => {
+  const group =
+    (region === manifest.region ? manifest.settings?.parameterGroup : undefined) ??
+    (region === cache.home ? getOriginalSettings(manifest, cache)?.parameterGroup : undefined);
+  return group?.startsWith('global-datastore-') ? undefined : group;
 };
 
 /**
@@ -81,7 +103,13 @@ const getKeptSettings = (
   manifest: Manifest,
   { nodeType, tls }: Pick<CreateClusterRequest, 'nodeType' | 'tls'>,
 ): InheritedSettings => {
-  const { durability, isTlsOptional: _, logs: __, ...otherSettings } = InheritedSettings.parse(manifest.settings);
+  const {
+    durability,
+    isTlsOptional: _,
+    logs: __,
+    isUnencrypted: ___,
+    ...otherSettings
+  } = InheritedSettings.parse(manifest.settings);
   const [family, originalFamily] = [nodeType, manifest.nodeType].map((type) => type?.split('.')[1]);
   const supportsDurability = tls && family !== undefined && [originalFamily, ...durableFamilies].includes(family);
   return { ...otherSettings, ...(durability !== undefined && supportsDurability && { durability }) };
@@ -101,7 +129,7 @@ export const listMissingSettings = (
   { settings: original = {} }: Manifest,
   request: CreateClusterRequest,
 ): readonly string[] => {
-  const usesDefaultParameterGroup = request.parameterGroup?.startsWith('default.') ?? true;
+  const { parameterGroup, kmsKey } = findDroppedResources(original, request);
   return [
     original.durability && !request.kept?.durability && `durability (${original.durability})`,
     original.tls && !request.tls && 'TLS (set access.tls)',
@@ -109,11 +137,9 @@ export const listMissingSettings = (
       request.tls &&
       !request.kept?.isTlsOptional &&
       'connections without TLS (authentication requires TLS)',
-    original.parameterGroup &&
-      usesDefaultParameterGroup &&
-      `the parameter group ${original.parameterGroup} (set parameterGroup)`,
+    parameterGroup && `the parameter group ${parameterGroup} (set parameterGroup)`,
     original.userGroup && !request.userGroups && `the user group ${original.userGroup} (set userGroups)`,
-    original.kmsKey && !request.kmsKey && 'your own KMS key (set kmsKey)',
+    kmsKey && 'your own KMS key (set kmsKey)',
     original.networkType && 'IPv6',
     original.deliversLogs && !request.kept?.logs && 'log delivery',
     original.areTagsUnknown && 'tags (they could not be read)',
@@ -121,9 +147,24 @@ export const listMissingSettings = (
   ].filter((setting) => typeof setting === 'string');
 };
 
-/** A restore always encrypts at rest, and enables Multi-AZ if there are replicas. Lists what the original lacked. Pure. */
-export const listAddedSettings = ({ settings, replicas }: Manifest): readonly string[] => [
-  ...(settings?.isUnencrypted ? ['encryption at rest'] : []),
+export const hasCustomGroup = ({ parameterGroup = 'default.' }: CreateClusterRequest): boolean =>
+  !parameterGroup.startsWith('default.');
+
+/** Returns the cache's parameter group and KMS key, if the request has none. An earlier restore may have dropped them. */
+export const findDroppedResources = (
+  settings: ClusterSettings | undefined,
+  request: CreateClusterRequest,
+): Pick<ClusterSettings, 'parameterGroup' | 'kmsKey'> => {
+  const { parameterGroup, kmsKey } = { ...settings?.original, ...settings };
+  return { ...(!hasCustomGroup(request) && { parameterGroup }), ...(!request.kmsKey && { kmsKey }) };
+};
+
+/** Lists the features that a restored cluster gets although the backed-up one lacked them. Pure. */
+export const listAddedSettings = (
+  { settings, replicas }: Manifest,
+  { kept }: CreateClusterRequest,
+): readonly string[] => [
+  ...(settings?.isUnencrypted && !kept?.isUnencrypted ? ['encryption at rest'] : []),
   ...(settings?.lacksMultiAz && replicas > 0 ? ['Multi-AZ'] : []),
 ];
 

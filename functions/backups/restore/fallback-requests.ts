@@ -1,6 +1,7 @@
 import type { Tags } from '../../contract/manifest.ts';
 import type { CreateClusterRequest } from '../../contract/restore.ts';
 import { canonicalJson } from '../../state/published-parameter.ts';
+import { hasCustomGroup } from './create-cluster-request.ts';
 import { compareEngines, formatEngine } from './engine.ts';
 
 /** One way to create a cluster. `omitted` lists the settings that it omits, as sentence fragments. */
@@ -37,20 +38,37 @@ export const listCreateAttempts = (
   );
 };
 
+/** Builds the create request without the engine upgrade, the inherited parameter group, or both. */
+type RequestBuilder = (omitted: Readonly<Record<'upgrade' | 'group', boolean>>) => CreateClusterRequest | undefined;
+
 /**
- * An engine upgrade must not cause a restore to fail either. The Region may not offer the new engine, or the parameter
- * group may not match it. `ofBackup` is the same request with the backup's engine. Pure.
+ * Lists every request to try. Neither an inherited parameter group nor an engine upgrade may cause a restore to fail.
+ * The group may have been deleted with the cluster, or be for an older engine. The Region may not offer the new engine,
+ * or the configured group may not match it. Pure.
  */
-export const listAttemptsWithoutUpgrade = (
-  { order: request, ofBackup: backupEngineRequest }: Readonly<Record<'order' | 'ofBackup', CreateClusterRequest>>,
-  deploymentTags: Tags | undefined,
+export const listAllAttempts = (
+  complete: CreateClusterRequest,
+  { build, deploymentTags }: { readonly build: RequestBuilder; readonly deploymentTags: Tags | undefined },
 ): readonly CreateAttempt[] =>
-  compareEngines(request, backupEngineRequest) === 0
-    ? []
-    : listCreateAttempts(backupEngineRequest, deploymentTags).map((attempt) => ({
+  [false, true]
+    .flatMap((upgrade) => [false, true].flatMap((group) => build({ upgrade, group }) ?? []))
+    .filter(
+      (request, index, all) => all.findIndex((other) => canonicalJson(other) === canonicalJson(request)) === index,
+    )
+    .flatMap((request) => {
+      const lacksGroup = hasCustomGroup(complete) && !hasCustomGroup(request);
+      const omitted = [
+        ...(compareEngines(complete, request) === 0 ? [] : [`the upgrade to ${formatEngine(complete)}`]),
+        ...(lacksGroup ? [`its parameter group ${complete.parameterGroup}`] : []),
+      ];
+      return listCreateAttempts(request, deploymentTags).map((attempt) => ({
         ...attempt,
-        omitted: [`the upgrade to ${formatEngine(request)}`, ...attempt.omitted],
+        omitted: [...omitted, ...attempt.omitted],
       }));
+    });
+
+export const isParameterGroupMissing = (errorMessage: string): boolean =>
+  errorMessage.startsWith('CacheParameterGroupNotFound');
 
 /**
  * Whether a rejection may be due to the engine, tags or log delivery. Their error codes are also used for other errors,

@@ -22,7 +22,7 @@ import { compareEngines, formatEngine } from './engine.ts';
 import { listNotes, type RestoreNote, toFindingNote } from './notes.ts';
 import type { RestoreContext } from './restore-context.ts';
 import { describeTestCost } from './test-notes.ts';
-import { listChangeWarnings } from './warnings.ts';
+import { listChangeWarnings, listReplacementWarnings } from './warnings.ts';
 
 /** What a restore would do, the blockers that stop it, and the notes to read first. */
 export interface RestorePlan {
@@ -75,11 +75,12 @@ const buildPlan: typeof planRestore = (facts, buildRequest) => {
       notes: [],
       backup,
     };
+  const { manifest } = backup;
   // An operator who specifies a node type already knows its size.
-  const changes = listChangeWarnings(createRequest, {
-    present: { ...facts.present },
-    manifest: backup.manifest,
-  }).filter(({ subject }) => subject !== 'nodeType' || request.nodeType === undefined);
+  const changes = [
+    ...listReplacementWarnings(createRequest, { manifest, cache: situation.cache, region: slot.region }),
+    ...listChangeWarnings(createRequest, { present: { ...facts.present }, manifest }),
+  ].filter(({ subject }) => subject !== 'nodeType' || request.nodeType === undefined);
   const isResumed = isTaken(slot) && !blocker && !test;
   const isInPlace = obstacle?.code === 'IdActive' && !situation.isUnproven;
   const [{ id }, cluster] = [slot, getValue(slot.view)];
@@ -144,7 +145,7 @@ const getClusterNotes = (
   const { manifest, test, isStandaloneNodeId, slot } = facts;
   const { nodeType, kept } = createRequest;
   const features = [...listMissingSettings(manifest, createRequest)];
-  const addedFeatures = [...listAddedSettings(manifest)];
+  const addedFeatures = [...listAddedSettings(manifest, createRequest)];
   const isUpgraded = compareEngines(createRequest, manifest) > 0;
   return listNotes(
     nodeType !== undefined && { code: 'NodeType', nodeType },

@@ -10,6 +10,7 @@ import type { Finding } from '../checks/findings.ts';
 import { findLatestGoodBackup, isComplete, type StoredBackup } from '../choose-backup.ts';
 import { compareEngines, formatEngine } from './engine.ts';
 import { findReplacementNodeType } from './node-types.ts';
+import { getOriginalSettings, isOriginalCluster } from './original-cluster.ts';
 
 /** Warnings about things that would not block a restore but would be a surprise afterwards. Pure. */
 
@@ -77,6 +78,27 @@ const listNodeTypeWarnings = (
     'nodeType',
     `The restored cluster would run on ${requested}, but the cache ${present.nodeType ? 'runs' : 'ran'} on ${nodeType}`,
     `If it needs that capacity, request node type ${nodeType}.`,
+  );
+};
+
+/** Warns if a cluster would have the original's ID, but differ from it in an immutable setting. */
+export const listReplacementWarnings = (
+  { replicationGroupId: id, kmsKey }: CreateClusterRequest,
+  { manifest, cache, region }: { readonly manifest: Manifest; readonly cache: BackedUpCache; readonly region: string },
+): readonly Finding[] => {
+  const original = isOriginalCluster(cache, { region, id }) ? getOriginalSettings(manifest, cache) : undefined;
+  if (!original) return [];
+  // ElastiCache may report a key by its ID, which is the end of its ARN.
+  const [keyId, originalKeyId] = [kmsKey, original.kmsKey].map((key) => key?.split('/').at(-1));
+  const differences = [
+    ...(keyId === originalKeyId ? [] : ['KMS key']),
+    ...(original.networkType ? ['network type'] : []),
+  ];
+  if (differences.length === 0) return [];
+  return warning(
+    'replacement',
+    `The restored cluster would have a different ${differences.join(' and ')} than the original ${id}. If Terraform or CloudFormation manages it, the next deployment may delete it`,
+    'Stop your pipeline until its plan no longer replaces the cluster.',
   );
 };
 

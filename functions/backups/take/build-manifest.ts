@@ -1,9 +1,11 @@
 import type { ClusterView, ObjectView, SnapshotView } from '../../backup-ports.ts';
 import type { Backup } from '../../contract/backup-run.ts';
+import type { BackedUpCache } from '../../contract/backups.ts';
 import { BackupFailed } from '../../contract/errors.ts';
 import type { ClusterSettings, Manifest, Tags } from '../../contract/manifest.ts';
 import type { Region } from '../../contract/region.ts';
 import type { StoredBackup } from '../choose-backup.ts';
+import { getOriginalSettings, isOriginalCluster } from '../restore/original-cluster.ts';
 import { validateExportFiles } from './exported-files.ts';
 
 interface ExportResult {
@@ -74,7 +76,7 @@ const getInheritedSettings = ({
   group,
   earlierBackups = [],
 }: ExportResult): ClusterSettings => {
-  const previousManifests = earlierBackups.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
+  const previousManifests = listManifests(earlierBackups);
   const tags = currentTags
     ? Object.fromEntries(Object.entries(currentTags).filter(([key]) => !/^aws:/i.test(key)))
     : previousManifests.map(({ settings }) => settings?.tags).find((previousTags) => previousTags !== undefined);
@@ -86,6 +88,28 @@ const getInheritedSettings = ({
     ...(!group && lastSettings.limits && { limits: lastSettings.limits }),
   };
 };
+
+/**
+ * Adds the original cluster's settings from earlier backups, unless this backup has just read them from that cluster.
+ */
+export const withOriginalSettings = (
+  manifest: Manifest,
+  {
+    cache,
+    region,
+    source,
+    group,
+    earlierBackups,
+  }: ExportResult & Required<Pick<ExportResult, 'earlierBackups'>> & { readonly cache: BackedUpCache },
+): Manifest => {
+  if (group && isOriginalCluster(cache, { region, id: source.replicationGroupId })) return manifest;
+  const [original] = listManifests(earlierBackups).flatMap((earlier) => getOriginalSettings(earlier, cache) ?? []);
+  return original ? { ...manifest, settings: { ...manifest.settings, original } } : manifest;
+};
+
+/** Newest first. */
+const listManifests = (backups: readonly StoredBackup[]): readonly Manifest[] =>
+  backups.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
 
 /** Returns the manifest of a backup that an operator has accepted. */
 export const markAccepted = ({ doubt: _, low: __, ...manifest }: Manifest): Manifest => ({

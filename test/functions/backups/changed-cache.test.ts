@@ -7,7 +7,7 @@ import {
 import { addFallbackNote, downgradeUpgradeFinding } from '../../../functions/backups/checks/upgrade.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { compareEngines } from '../../../functions/backups/restore/engine.ts';
-import { listAttemptsWithoutUpgrade } from '../../../functions/backups/restore/fallback-requests.ts';
+import { listAllAttempts } from '../../../functions/backups/restore/fallback-requests.ts';
 import { getLastKnownState } from '../../../functions/backups/restore/last-known-state.ts';
 import { formatNote } from '../../../functions/backups/restore/notes.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
@@ -56,9 +56,10 @@ test("a restore keeps an upgrade, uses that engine's default parameter group, an
 });
 
 test("only an upgraded create request falls back to the backup's engine, and the fallback is reported", () => {
-  const ofBackup = orderOf();
-  expect(listAttemptsWithoutUpgrade({ order: ofBackup, ofBackup }, {})).toEqual([]);
-  expect(listAttemptsWithoutUpgrade({ order: orderOf(valkey), ofBackup }, {})).toMatchObject([
+  const listFallbacks = (order: ReturnType<typeof orderOf>) =>
+    listAllAttempts(order, { build: ({ upgrade }) => (upgrade ? orderOf() : order), deploymentTags: {} }).slice(1);
+  expect(listFallbacks(orderOf())).toEqual([]);
+  expect(listFallbacks(orderOf(valkey))).toMatchObject([
     { request: { engine: 'redis' }, omitted: ['the upgrade to Valkey 8.2'] },
   ]);
 });

@@ -142,6 +142,6 @@ test('a replacement is one loss, which dates from when the cluster was last miss
 });
 
 test('a cluster that a restore creates is no loss', () => {
-  const records = [restored, used].map((each) => ({ ...full, restored: each }));
+  const records = [restored, used].map((each) => ({ ...full, restored: each }) as typeof full);
   expect(records.map((record) => withReplacementLoss(record, now))).toEqual(records);
 });
