@@ -155,3 +155,20 @@ test('the reminders about a cluster that cannot be deleted back off', async () =
   await turnsFor(110 * hourMs);
   expect(seen.pages).toHaveLength(4);
 });
+
+test('a cache that has shrunk is reported by one page, which names the backup to load', async () => {
+  const { ports, seen, turn } = aRegion();
+  const low = { since: '2026-12-01T00:00:00.000Z', peak: 'catalog-202611300000', peakKeys: 2000 };
+  ports.objects.read = async () => JSON.stringify({ ...manifest, low, region: away });
+  for (let day = 0; day < 20; day++, seen.at += 24 * hourMs) await turn();
+  expect(seen.pages).toEqual([expect.stringMatching(/CacheShrunk.*gdf load catalog --backup catalog-202611300000/s)]);
+});
+
+test('a damaged backup is paged by the check that finds it', async () => {
+  const { ports, seen, turn } = aRegion();
+  await turn();
+  ports.objects.list = async () => [{ key: `${manifest.backup}.json` }];
+  seen.at += hourMs;
+  await turn();
+  expect(seen.pages).toEqual([expect.stringMatching(/BackupDamaged.*-0001.rdb in \S+ is missing/s)]);
+});

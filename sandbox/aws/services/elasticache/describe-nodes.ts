@@ -46,7 +46,7 @@ export const describeCacheParameters =
   };
 
 /** Each cluster has its own parameter group, as Global Datastore members do. */
-const getParameterGroupName = ({ id }: ClusterSpec): string => `${id}-parameters`;
+export const getParameterGroupName = ({ id }: ClusterSpec): string => `${id}-parameters`;
 
 export const toCacheClusters = (state: AccountState, cluster: ClusterSpec, showEndpoints: boolean): CacheCluster[] => {
   const status = getClusterStatus(state, cluster);

@@ -10,6 +10,7 @@ import type { Kind } from '../../../../functions/contract/backups.ts';
 import type { Call } from '../../service.ts';
 import type { AccountState, Snapshot } from './account-state.ts';
 import { getSlotRange, paginateByMarker } from './describe-global.ts';
+import { getParameterGroupName } from './describe-nodes.ts';
 import { elasticacheErrors, requireParameter } from './errors.ts';
 import { buildRegionalArn, getEndpointNames } from './names.ts';
 
@@ -76,6 +77,7 @@ export const toApiSnapshot = ({ core: context }: AccountState, snapshot: Snapsho
     EngineVersion: cluster.engineVersion ?? '8.0.1',
     ...(cluster.durability && { Durability: cluster.durability }),
     ...(cluster.kmsKey && { KmsKeyId: cluster.kmsKey }),
+    ...(cluster.parameters && { CacheParameterGroupName: getParameterGroupName(cluster) }),
     NumCacheNodes: 1,
     NumNodeGroups: shards,
     Port: cluster.port ?? 6379,
