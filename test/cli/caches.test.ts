@@ -235,7 +235,7 @@ test.each([
   [/RestoreTestFailed/, false, journal({ tests: { failed: { at: ago(0), execution: 'two', reason: 'r' } } })],
   [/RestoreDiffers.*IPv6/, true, { backup: answered({ ...manifest, settings: { networkType: 'dual_stack' } }) }],
   [/NoBackup/, false, { backup: answered(undefined) }],
-  [/backup-age/, true, { backup: answered({ ...manifest, dataFrom: ago(3 * dayMs) }) }],
+  [/too old.*backup-age/s, false, { backup: answered({ ...manifest, dataFrom: ago(3 * dayMs) }) }],
   [/has not run a check for 3 hours/, false, journal({ check: { ...check, checkedAt: ago(3 * hourMs) } })],
   [/journal cannot be read/, false, { journal: dark }],
 ])('gdf ready for a cache prints %s', (words, isReady, there) => {
