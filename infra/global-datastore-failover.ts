@@ -14,6 +14,7 @@ import { addUnreportedAlarms } from './constructs/alarms/backups.ts';
 import { createChecksStoppedAlarm } from './constructs/alarms/checks-stopped.ts';
 import { createPageAction } from './constructs/alarms/common.ts';
 import { addApproval, hasApproval } from './constructs/approval.ts';
+import { requireBackupCopies } from './constructs/backup-buckets.ts';
 import { Backups } from './constructs/backups.ts';
 import { validateCapacity } from './constructs/capacity.ts';
 import { addDashboard } from './constructs/dashboard.ts';
@@ -66,9 +67,10 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
   /** The `game-day` workflow, if this Region is a game day target. */
   readonly gameDay: StateMachine | undefined;
   /**
-   * The `backup` and `restore` workflows, if this Region backs up or restores a cache that is listed under `backups`.
+   * The `backup` workflow, if this Region backs up a datastore or a cache.
    */
   readonly backup: StateMachine | undefined;
+  /** The `restore` workflow, if this Region has a cache that is listed under `backups`. */
   readonly restore: StateMachine | undefined;
   /** The topic that receives all pages as plain text. */
   readonly topic: ITopic;
@@ -154,6 +156,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
       listLocalBackups(context).length > 0 ? new Backups(this, 'Backups', { context, allow, page }) : undefined;
     if (backups) {
       [this.backup, this.restore] = [backups.backup, backups.restore];
+      requireBackupCopies(this, context);
       const { pager, chat } = topics;
       if (pager ?? chat) addUnreportedAlarms(backups, { page: createPageAction({ pager, chat }), config });
     }

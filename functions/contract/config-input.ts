@@ -72,7 +72,8 @@ export type ConfigInput = {
    */
   compact?: boolean | undefined;
   /**
-   * Up to 50 tags for the resources in the stacks, such as `{ team: 'payments' }`. Only the first nine are applied to a
+   * Up to 50 tags for the resources in the stacks, such as `{ team: 'payments' }`, or 49 with backups.
+   * Only the first nine are applied to a
    * `dns.takeover` health check. The tags also apply to restore test clusters. Any other restored cluster inherits the
    * original cluster's tags, and only gets these tags if AWS rejects the originals. A snapshot, and a stack that
    * `gdf deploy` creates, get them only if AWS denies the request without them. In GovCloud and China, stacks, dashboards
@@ -533,7 +534,7 @@ type RestoreInput = {
   /**
    * The name of a parameter group in this Region. If the cache uses a custom parameter group, create an identical group
    * in this Region.
-   * @default ElastiCache's default group
+   * @default the group that the cache last had in this Region, or else ElastiCache's default group
    */
   parameterGroup?: string | undefined;
   /** The ID of a user group in this Region. Required if the cache has users, for example with `iam`. */

@@ -12,6 +12,7 @@ import { readLosses, toClusterRecordKey } from '../backups/io/records.ts';
 import { compareWithPeak } from '../backups/peak.ts';
 import { buildManifest, markAccepted, withOriginalSettings } from '../backups/take/build-manifest.ts';
 import { checkAbandonedSource, checkReplacedSource, evaluateBackup } from '../backups/take/suspect-backup.ts';
+import { listBackupSources } from '../contract/backup-clusters.ts';
 import { type Backup, BackupInput, type WrittenManifest } from '../contract/backup-run.ts';
 import { deploymentNames } from '../contract/deployment.ts';
 import { BackupFailed } from '../contract/errors.ts';
@@ -83,6 +84,7 @@ const createManifest = async (
     losses,
     takenAt,
     afterMove,
+    sourceIds: listBackupSources(config, cacheEntry.cache, region),
   };
   const abandonedSourceResult = checkAbandonedSource(
     { region, id: source.replicationGroupId },

@@ -17,7 +17,7 @@ import { addBackupReaderRole, denyDownloads, tagAsBackupReader } from './backup-
 import { getSameAccountCondition } from './grants/backups.ts';
 import { applyPlatformSettings } from './platform.ts';
 import type { RegionContext } from './region-context.ts';
-import { createArnBuilder, listLocalBackups, listRegionsLocalFirst } from './region-context.ts';
+import { createArnBuilder, listLocalBackups, listLocalCaches, listRegionsLocalFirst } from './region-context.ts';
 import { resolveConfig, resolveStackContext } from './stack-context.ts';
 
 /**
@@ -94,6 +94,23 @@ export class BackupCopies extends Construct {
     this.bucket = bucket;
   }
 }
+
+/**
+ * Fails the synthesis of an app that has only datastores and lacks `BackupCopies`, because CloudFormation would reject
+ * the replication rules only after creating most of the stack. An app with entries under `backups` may deploy that
+ * construct from elsewhere.
+ */
+export const requireBackupCopies = (scope: Construct, context: RegionContext): void => {
+  if (listLocalCaches(context).length > 0) return;
+  scope.node.addValidation({
+    validate: () =>
+      scope.node.root.node.findAll().some((construct) => construct instanceof BackupCopies)
+        ? []
+        : [
+            'datastores are backed up by default: add BackupCopies in a stack of its own in each Region (docs/stacks.md), or set backup: false on each datastore',
+          ],
+  });
+};
 
 /** The bucket that this Region's backups are written to. S3 replicates each backup to the cache's other Regions. */
 export class BackupBucket extends Construct {

@@ -1,7 +1,6 @@
-import { callWithTimeout } from '../../aws/connect-to-aws.ts';
+import { objects } from '../../../functions/aws/objects.ts';
 import { findLatestGoodBackup } from '../../../functions/backups/choose-backup.ts';
 import { readBackups } from '../../../functions/backups/io/read-backups.ts';
-import { objects } from '../../../functions/aws/objects.ts';
 import { readLastCheck, readLosses } from '../../../functions/backups/io/records.ts';
 import { findUnresolvedLoss } from '../../../functions/backups/take/suspect-backup.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
@@ -11,6 +10,7 @@ import type { Manifest } from '../../../functions/contract/manifest.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import type { RestoreFinding } from '../../../functions/contract/restore-checks.ts';
 import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { openRegionJournal } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';
 

@@ -1,19 +1,19 @@
-import { describeDataTiering } from '../take/backup-source.ts';
-import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
-import { isLoadOnly } from '../../contract/default-backups.ts';
-import { type DatastoreCopy, getBackedUpEntry } from '../cache-entry.ts';
 import type { BackupPorts } from '../../backup-ports.ts';
+import { getRecoveryRegion } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
+import { isLoadOnly } from '../../contract/default-backups.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import { metrics } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { BackupInventory } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
-import { valueOrUndefined, attempt, isDenial } from '../../shared/call-result.ts';
+import { attempt, isDenial, valueOrUndefined } from '../../shared/call-result.ts';
 import { hourMs } from '../../shared/time.ts';
+import { type DatastoreCopy, getBackedUpEntry } from '../cache-entry.ts';
 import { buildDenialFinding, buildNoBackupFinding, type Finding } from '../checks/findings.ts';
 import { checkForDamage, listShrinkageFindings } from '../checks/stored-backups.ts';
 import { findLatestGoodBackup, markAbandonedClusterBackups, type StoredBackup } from '../choose-backup.ts';
+import { describeDataTiering } from '../take/backup-source.ts';
 import { readBackups } from './read-backups.ts';
 
 interface BackupsCheckInput {
@@ -54,7 +54,10 @@ export const checkBackups = async (
   }
   const entry = getBackedUpEntry(settings, name);
   const isNew = !result.value.some(({ manifest }) => manifest) && !previous?.backups.length;
-  const explanation = entry.kind === 'copy' && isLoadOnly(cache) && isNew ? await explainMissingBackups(ports, settings, entry) : undefined;
+  const explanation =
+    entry.kind === 'copy' && isLoadOnly(cache) && isNew
+      ? await explainMissingBackups(ports, settings, entry)
+      : undefined;
   if (explanation) return { findings: explanation };
 
   const { config: deployment, region } = settings;

@@ -1,4 +1,4 @@
-import { type Cluster, getSpareId, listClusterIdsInRegion, type WithClusters } from '../../contract/backup-clusters.ts';
+import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
 import type { Backup, WrittenManifest } from '../../contract/backup-run.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { isUrgentLoss, type KeyLoss } from '../../contract/lineage.ts';
@@ -80,11 +80,11 @@ export const evaluateBackup = (
  */
 export const checkReplacedSource = (
   { region, clusterId }: Manifest,
-  { cache, backups, afterMove }: BackupHistory & { readonly cache: WithClusters },
+  { sourceIds, backups, afterMove }: BackupHistory & { readonly sourceIds: readonly string[] },
 ): Pick<WrittenManifest, 'doubt' | 'isQuiet'> => {
   const lastGood = findLatestGoodBackup(backups)?.manifest;
   const previousId = lastGood?.region === region ? lastGood.clusterId : undefined;
-  return afterMove || previousId === undefined || listClusterIdsInRegion(cache, region).includes(previousId)
+  return afterMove || previousId === undefined || sourceIds.includes(previousId)
     ? {}
     : { doubt: `it comes from ${clusterId}, which has replaced ${previousId}`, isQuiet: true };
 };

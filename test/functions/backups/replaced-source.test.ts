@@ -10,6 +10,13 @@ test.each([
   ['an unknown cluster', {}, false, false],
 ])('whether a backup is suspect after one of %s', (_, last, afterMove, isSuspect) => {
   const backups = [{ name: 'last', bucket: '', keys: [], missing: [], at: 0, manifest: { ...manifest, ...last } }];
-  const history = { cache: withSpare, backups, afterMove, losses: [], takenAt: manifest.dataFrom };
+  const history = {
+    cache: withSpare,
+    sourceIds: [atHome.id, spare.id],
+    backups,
+    afterMove,
+    losses: [],
+    takenAt: manifest.dataFrom,
+  };
   expect('doubt' in checkReplacedSource({ ...manifest, clusterId: atHome.id }, history)).toBe(isSuspect);
 });
