@@ -8,6 +8,7 @@ import {
   PlanChanged,
   PrimaryCameBackEmpty,
   PromotionNotCalled,
+  PromotionRefused,
   SeparationNotCalled,
 } from '../contract/errors.ts';
 import type { PromotionCheck } from '../contract/execution.ts';
@@ -31,6 +32,8 @@ import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { describeCaughtError, describeError, getCaughtErrorMessage } from '../shared/errors.ts';
+import { withFullStop } from '../shared/sentence.ts';
+import { findSnapshotInProgress } from '../state/io/find-snapshot.ts';
 import { listLocalShards } from '../state/local-region.ts';
 import { createLock, throwIfRedriven } from '../state/lock.ts';
 import { type DatastoreContext, getDatastore } from '../state/observation.ts';
@@ -101,7 +104,12 @@ export const checkPromotion =
     const code = progress.state === 'pending' ? progress.code : undefined;
     const lastResort =
       failure !== undefined && !wasDeclined && mayRequestSeparation({ failure, code, state, intent, datastore, group });
-    if (failure && !lastResort) throw failure;
+    if (failure && !lastResort) {
+      const snapshot = failure instanceof PromotionRefused && (await findSnapshotInProgress(ports, datastore));
+      throw snapshot
+        ? new PromotionRefused(`${withFullStop(failure.message)} ${snapshot}, which may be the cause`)
+        : failure;
+    }
     // `SeparateRegion` would reject the call, so approval is not requested.
     const secondSeparationBlocker = lastResort
       ? findSecondSeparationBlocker(valueOrUndefined(group), context)

@@ -37,6 +37,7 @@ import { attemptOrUnknown, valueOrUndefined } from '../shared/call-result.ts';
 import { hourMs, minuteMs } from '../shared/time.ts';
 import { assessAcknowledgement } from '../state/acknowledgement.ts';
 import { getEffectiveAutomation } from '../state/automation-switch.ts';
+import { findSnapshotInProgress } from '../state/io/find-snapshot.ts';
 import { readRegionParameter } from '../state/io/read-published.ts';
 import { type DatastoreContext, getDatastore } from '../state/observation.ts';
 import { findHighestEpochValue, getLatestPromotionTime } from '../state/published-parameter.ts';
@@ -69,16 +70,19 @@ const openGameDay =
     const { home } = datastore.gameDays;
     const soak = Math.max(parsed.soak ?? datastore.gameDays.soak, parsed.outage ? minSoakAfterOutage : 0);
     const context = { localRegion: region, name: parsed.datastore, datastore };
-    const [facts, outage, services] = await Promise.all([
+    const [facts, outage, services, snapshot] = await Promise.all([
       readGameDayFacts(ports, context),
       parsed.outage ? readOutageFacts(ports, context, home) : undefined,
       readRegionServices(ports, datastore),
+      // Nobody is watching a scheduled game day, so it does not risk a rejected promotion.
+      parsed.requestedBy === 'schedule' ? findSnapshotInProgress(ports, datastore) : undefined,
     ]);
     const now = ports.clock.now();
     const commonFacts = { ...facts, home, standby: targetRegion, datastore, now: now.getTime() };
     const published = findHighestEpochValue(facts.members.map((member) => valueOrUndefined(member.published)));
     const blocker =
       findGameDayBlocker(commonFacts) ??
+      (snapshot && `${snapshot}: schedule game days and backups at different times`) ??
       findServiceBlocker({ regions: services, published, now }) ??
       (outage && findOutageBlocker({ ...commonFacts, ...outage, deployment: config }));
     return {

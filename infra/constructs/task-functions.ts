@@ -56,6 +56,7 @@ export const createFailoverTasks = (
       'CheckPromotion',
       [
         allow.readLocalTopology,
+        allow.readMembers,
         allow.touchCaches,
         allow.fenceCaches,
         allow.useCredentials,

@@ -22,6 +22,12 @@ const assumptions: Assumptions = {
   modifyingSeconds: ['the status stays modifying after that', assumedDelays.promotionSettled / 1000],
 };
 
+/** Assumptions that a trial does not test. docs/never-run.md says how to test each. */
+const unobserved: readonly string[] = [
+  'a promotion works during a snapshot',
+  'a promotion works while a Region is unreachable',
+];
+
 type TrialValue = TrialResults[keyof TrialResults];
 
 const formatValue = (value: TrialValue): string => {
@@ -49,10 +55,10 @@ export const formatTrialResults = (results: TrialResults, source: 'THIS ACCOUNT'
       ...driftCell,
     ];
   });
-  const outageRow: readonly Piece[] = [
-    'a promotion works while a Region is unreachable',
+  const unobservedRows = unobserved.map((question): readonly Piece[] => [
+    question,
     { text: formatValue(null), style: 'dim' },
     'yes',
-  ];
-  return table(['UNDOCUMENTED BEHAVIOUR', source, 'ASSUMED'], [...rows, outageRow]);
+  ]);
+  return table(['UNDOCUMENTED BEHAVIOUR', source, 'ASSUMED'], [...rows, ...unobservedRows]);
 };

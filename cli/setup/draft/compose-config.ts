@@ -195,5 +195,6 @@ const buildDatastore = (
     preference: [...clusters.slice(1), ...clusters.slice(0, 1)].map(({ region }) => region),
     policy: { automation: 'approve' },
     profile: 'fast',
+    ...(clusters.some(({ group }) => group.DataTiering === 'enabled') && { backup: false as const }),
   };
 };

@@ -30,10 +30,10 @@ export const assignRecoveryRegions = async (
   { specifiedRegions, canPrompt }: { readonly specifiedRegions: readonly string[]; readonly canPrompt: boolean },
 ): Promise<readonly CacheToBackUp[]> => {
   const [firstCache] = caches;
-  if (!firstCache && specifiedRegions.length > 0)
-    throw new UsageError('--backup-region is for caches without a Global Datastore: specify them, or add --all');
+  // A Global Datastore's backups are stored in its own Regions.
+  if (!firstCache) return [];
   const regions =
-    firstCache && specifiedRegions.length === 0 && canPrompt
+    specifiedRegions.length === 0 && canPrompt
       ? await promptForRegions(caches, firstCache.cluster.region)
       : specifiedRegions;
   const plannedCaches = caches.map((cache) => ({
