@@ -1,0 +1,92 @@
+import { expect, test } from '@jest/globals';
+import { hourMs, minuteMs } from '../../functions/shared/time.ts';
+import type { Gdf } from '../stage/actors/gdf.ts';
+import { collectIncidents, initDefaults } from '../stage/nights.ts';
+import type { Stage } from '../stage/stage.ts';
+import { away, home, saying, told } from './with-gdf.ts';
+
+/** A datastore whose configuration does not mention backups. */
+const setting = { ...initDefaults, profile: 'economy' } as const;
+
+const backUp = async (stage: Stage, gdf: Gdf['run']): Promise<void> => {
+  stage.caches.store(home, 200);
+  await stage.advance(2 * minuteMs);
+  expect(await gdf('gdf backup sessions')).toMatchObject({ status: 0 });
+  await stage.advance(5 * minuteMs);
+};
+
+const listSnapshotRegions = ({ history }: Stage, since: number) =>
+  history.entries.flatMap(({ name, region, at }) =>
+    name === 'elasticache:CreateSnapshot' && at > since ? region : [],
+  );
+
+test('a flush opens one incident, and gdf offers the last good backup until the loss is accepted', () =>
+  told(setting, async (stage, gdf) => {
+    await backUp(stage, gdf);
+    const incidents = await collectIncidents(stage, async () => {
+      stage.caches.nemesis.flush(stage.caches.clusterIn(home));
+      await stage.advance(4 * minuteMs);
+      expect(await gdf('gdf backup sessions')).toMatchObject(saying(1, /suspect/));
+      expect(await gdf('gdf status')).toMatchObject(
+        saying(0, /Keys were lost.*gdf load sessions --backup sessions-backup-/s),
+      );
+      expect(await gdf('gdf backup sessions --accept')).toMatchObject({ status: 0 });
+      await stage.advance(6 * minuteMs);
+    });
+    expect(incidents).toMatchObject([
+      { text: expect.stringMatching(/gdf load sessions\n.*datastores\.sessions\.backup\.flushedOnPurpose/s) },
+    ]);
+    expect(incidents[0]?.resolvedAt).toBeLessThan(Infinity);
+    expect((await gdf('gdf status')).text).not.toMatch(/Keys were lost/);
+  }));
+
+test.each(['default', 'three'] as const)('%s: a new primary is backed up once, after 15 minutes', (shape) =>
+  told({ ...setting, shape }, async (stage, gdf) => {
+    await backUp(stage, gdf);
+    const since = stage.now();
+    const incidents = await collectIncidents(stage, async () => {
+      expect(await gdf(`gdf switchover sessions --region ${away}`)).toMatchObject({ status: 0 });
+      await stage.advance(12 * minuteMs);
+      expect(listSnapshotRegions(stage, since)).toEqual([]);
+      await stage.advance(30 * minuteMs);
+    });
+    expect([incidents, listSnapshotRegions(stage, since)]).toEqual([[], [away]]);
+    expect(await gdf('gdf ready')).toMatchObject({ status: 0 });
+  }),
+);
+
+test('deleted backups open one incident, and gdf ready fails until there is a new one', () =>
+  told(setting, async (stage, gdf) => {
+    await backUp(stage, gdf);
+    await stage.advance(hourMs);
+    const incidents = await collectIncidents(stage, async () => {
+      await Promise.all([home, away].map(stage.people.deleteBackups));
+      expect(await gdf('gdf ready')).toMatchObject(saying(1, /No good backup was found.*gdf backup sessions/s));
+      await stage.advance(70 * minuteMs);
+    });
+    expect(incidents).toMatchObject([{ text: expect.stringMatching(/BackupDamaged/) }]);
+    expect(await gdf('gdf backup sessions')).toMatchObject({ status: 0 });
+    expect(await gdf('gdf ready')).toMatchObject({ status: 0 });
+  }));
+
+test('an empty primary that refuses every command is paged by its secondary, once', () =>
+  told(setting, async (stage, gdf) => {
+    await backUp(stage, gdf);
+    const { nemesis, clusterIn } = stage.caches;
+    const incidents = await collectIncidents(stage, async () => {
+      nemesis.kill(clusterIn(home));
+      await stage.advance(5000);
+      nemesis.restart(clusterIn(home));
+      nemesis.refuse(clusterIn(home), 'READONLY this node takes no writes');
+      await stage.advance(15 * minuteMs);
+    });
+    expect(incidents.filter(({ text }) => /DATA LOST/.test(text))).toMatchObject([
+      { text: expect.stringMatching(/gdf backup sessions --region us-east-1 --accept/) },
+    ]);
+  }));
+
+test('gdf refuses to restore default backups, and names gdf load', () =>
+  told(setting, async (_, gdf) => {
+    for (const line of ['restore sessions', 'restore sessions-backup --test', 'restore --all --test'])
+      expect(await gdf(`gdf ${line}`)).toMatchObject(saying(2, /sessions is a datastore.*gdf load sessions/s));
+  }));
