@@ -1,4 +1,5 @@
 import { getTestClusterId, listCacheClusters } from '../../functions/contract/backup-clusters.ts';
+import { listBackupEntries } from '../../functions/contract/default-backups.ts';
 import { hasServices } from '../../functions/contract/ecs-services.ts';
 import { addressMembers, iamAuthMembers, names, plainMembers } from '../../functions/contract/names.ts';
 import type { Entry } from '../history.ts';
@@ -52,7 +53,7 @@ const listConfiguredResources = (record: RunRecord): ConfiguredResources => {
       ...caches.flatMap(({ datastore }) => listCacheClusters(datastore).map(({ id }) => id)),
     ]),
     tests: new Set(caches.map(({ name }) => getTestClusterId(record.config, name))),
-    snapshots: caches.map(({ name }) => `${name}-`),
+    snapshots: listBackupEntries(record.config).map(([name]) => `${name}-`),
     services: new Set(
       listRegionalServices(record).map(({ region, cluster, service }) => `${region} ${cluster}/${service}`),
     ),
