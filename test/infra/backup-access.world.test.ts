@@ -53,7 +53,7 @@ test('each other Region of a cache gets a replication rule with its own ID and p
   const { account, backups } = namesWithCapitals;
   const catalog = Object(backups?.catalog);
   const wide = { ...catalog, replicationGroups: { ...catalog.replicationGroups, 'eu-west-1': 'wide-euw1' } };
-  const context = { config: { ...namesWithCapitals, backups: { wide, catalog } }, region };
+  const context = { config: { ...namesWithCapitals, datastores: {}, backups: { wide, catalog } }, region };
   const stacks = templatesOf(
     (app) => new BackupBucket(new Stack(app, 'Member', { env: { account, region } }), 'Bucket', { context }),
   );

@@ -11,7 +11,7 @@ const secret = Object.fromEntries(
   regions.map((region) => [region, `arn:aws:secretsmanager:${region}:${account}:secret:sessions-AbCdEf`]),
 );
 
-/** The demo with every datastore option and no backup-only caches. */
+/** The demo with every failover option, and no backups. */
 export const everyOption: Config = {
   ...demo,
   backups: undefined,
@@ -24,6 +24,7 @@ export const everyOption: Config = {
       ...sessions,
       policy: { ...sessions.policy, separation: 'approve' },
       access: { tls: true, auth: { secret } },
+      backup: false,
     },
   },
 };

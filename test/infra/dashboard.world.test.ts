@@ -27,7 +27,12 @@ test('the next row shows the backup age with its timestamp in each Region that c
       { label: `${name} at \${LAST_TIME}` },
     ]);
   expect(rest.slice(0, 2)).toMatchObject([
-    { view: 'singleValue', start: '-PT65M', region: 'us-east-1', metrics: tiles('carts', 'jobs') },
-    { view: 'singleValue', start: '-PT65M', region: 'us-west-2', metrics: tiles('catalog', 'carts', 'jobs') },
+    { view: 'singleValue', start: '-PT65M', region: 'us-east-1', metrics: tiles('carts', 'jobs', 'sessions-backup') },
+    {
+      view: 'singleValue',
+      start: '-PT65M',
+      region: 'us-west-2',
+      metrics: tiles('catalog', 'carts', 'jobs', 'sessions-backup'),
+    },
   ]);
 });

@@ -107,7 +107,7 @@ test('a deployment without such caches has none of their permissions', async () 
 });
 
 test('with only serverless caches, there are no permissions for nodes, their network interfaces or their logs', () => {
-  const stack = memberStack({ ...demo, backups: { carts: cacheOf('serverless', 'carts') } }, west);
+  const stack = memberStack({ ...demo, datastores: {}, backups: { carts: cacheOf('serverless', 'carts') } }, west);
   const actions = grantsIn(stack).flatMap(({ holder, actions }) => (holder.startsWith('Backups') ? actions : []));
   const nodePermissions =
     /ReplicationGroup|(Create|Copy|Describe|Delete)Snapshot|DescribeCache|NetworkInterface|firehose/;

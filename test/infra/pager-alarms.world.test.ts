@@ -30,6 +30,8 @@ test("the pager gets neither the datastores' composite alarms nor the dead man's
   const differing = [...alarms].filter(([, { pager, mail }]) => mail.some((state) => !pager.includes(state)));
   expect(Object.fromEntries(differing.map(([name, { pager }]) => [name, pager]))).toEqual({
     'failover-sessions-probe-ran': [],
+    // The first cache's alarm covers missing data.
+    'failover-sessions-backup-backup-age': ['Alarm'],
     'failover-sessions-replication-broken': [],
     'failover-caches-unwatched': ['Alarm'],
     'failover-services-unwatched': ['Alarm'],

@@ -73,7 +73,7 @@ const allowedPatterns = [
   /:execution:(failover|restore):\*$/,
   // Named deployments keep these two under another path.
   /:parameter\/failover\/\*\/(switch|acknowledged)$/,
-  /:snapshot:c\d+x+-20\?{10}$/,
+  /:snapshot:(c\d+x+|s\d+x+-backup)-20\?{10}$/,
   /:cluster:(restore-test-)?c\d+x+(-us[ew]\d(-b)?)?-\*$/,
   /^elasticache:(CreateSnapshot|AddTagsToResource) \S+:cluster:\*$/,
   /^elasticache:(CreateReplicationGroup|AddTagsToResource) \S+:parametergroup:\*$/,

@@ -306,6 +306,6 @@ test('the bucket for backup copies lets ElastiCache read them and does not let a
 test('a backup that is deleted in one Region is kept in the other', () => {
   const buckets = stackOf(stacks, 'failover-us-east-1').ofType('AWS::S3::Bucket');
   expect(buckets.flatMap(({ Properties }) => Properties.ReplicationConfiguration ?? [])).toMatchObject([
-    { Rules: [{ DeleteMarkerReplication: { Status: 'Disabled' } }] },
+    { Rules: ['catalog', 'sessions-backup'].map((Id) => ({ Id, DeleteMarkerReplication: { Status: 'Disabled' } })) },
   ]);
 });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { App, Stack } from 'aws-cdk-lib';
 import type { Config } from '../../functions/contract/config.ts';
-import { addFailoverStacks, GlobalDatastoreFailover } from '../../infra/index.ts';
+import { addFailoverStacks, BackupCopies, GlobalDatastoreFailover } from '../../infra/index.ts';
 import { type SynthesisedStack, stackOf, view } from './templates.ts';
 
 /**
@@ -37,9 +37,11 @@ export const synthesise = (config: Config): ReadonlyMap<string, SynthesisedStack
 /** Synthesises only one member Region's stack. */
 export const memberStack = (config: Config, region: string): SynthesisedStack => {
   const env = { account: config.account, region };
-  const add = (app: App) =>
+  const add = (app: App) => {
+    new BackupCopies(new Stack(app, 'Copies', { env }), 'Backups', { config });
     new GlobalDatastoreFailover(new Stack(app, 'Member', { env, suppressTemplateIndentation: true }), 'Failover', {
       config,
     });
+  };
   return stackOf(templatesOf(add), 'Member');
 };

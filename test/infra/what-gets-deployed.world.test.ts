@@ -29,6 +29,7 @@ test('the "What gets deployed" table in docs/deploy.md matches the templates', (
   expect(rows.map(([, name, cells = '']) => [name, cells.split(' | ').slice(1).map(Number)])).toEqual([
     ['`failover-us-east-1`', countsOf(stackOf(stacks, 'failover-us-east-1'))],
     ['`failover-us-west-2`', countsOf(stackOf(stacks, 'failover-us-west-2'))],
+    ['`failover-copies-…`, in each of them', countsOf(stackOf(stacks, 'failover-copies-us-east-1'))],
     ['`failover-witness-eu-west-1`', countsOf(stackOf(stacks, 'failover-witness-eu-west-1'))],
     ['total', countsOf(...stacks.values())],
   ]);
