@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { listBackupEntries } from '../../functions/contract/default-backups.ts';
+import { type BackupEntry, listBackupEntries } from '../../functions/contract/default-backups.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { SandboxError } from './options.ts';
@@ -9,13 +9,16 @@ import type { World } from './world.ts';
  * Takes the initial backup that a deployment takes in AWS, so that users can restore immediately. It uses the deployed
  * functions, but skips the workflow's waits and the simulated delays. Resolves once the backup has been replicated.
  */
-export const makeFirstBackups = async (world: World): Promise<void> => {
+export const makeFirstBackups = async (
+  world: World,
+  entries: readonly BackupEntry[] = listBackupEntries(world.config),
+): Promise<void> => {
   const { elasticache, s3 } = world.services;
   const originalDelays = [{ ...elasticache.delays }, { ...s3.delays }];
   Object.assign(elasticache.delays, { snapshot: 0, exportSnapshot: 0, nextExportedFile: 0 });
   s3.delays.replication = 0;
   try {
-    for (const [cache, { replicationGroups }] of listBackupEntries(world.config)) {
+    for (const [cache, { replicationGroups }] of entries) {
       const regions = Object.keys(replicationGroups);
       for (const home of regions) {
         const manifest = await backUp(world, { cache, home });

@@ -215,7 +215,7 @@ test('the example CDK app compiles and synthesises, and its service does not ref
     JITI_FS_CACHE: 'false',
   };
   await run(JSON.parse(read('example/cdk.json')).app.replace('npx ', ''), { cwd, env });
-  expect(globSync('out/*.template.json', { cwd })).toHaveLength(7);
+  expect(globSync('out/*.template.json', { cwd })).toHaveLength(9);
   const { Cluster, GlobalDatastore } = JSON.parse(read('example/out/caches-us-east-1.template.json')).Resources;
   for (const cache of [Cluster, GlobalDatastore])
     expect(cache).toMatchObject({ DeletionPolicy: 'Retain', UpdateReplacePolicy: 'Retain' });
@@ -347,7 +347,7 @@ test('the sample app code creates a stack in each bootstrapped Region', async ()
 
   const artifacts: { environment?: string }[] = Object.values(JSON.parse(read('cdk.out/manifest.json')).artifacts);
   const environments = artifacts.flatMap(({ environment }) => environment ?? []);
-  expect(commands.bootstrap).toBe(`npx cdk bootstrap ${environments.join(' ')}`);
+  expect(commands.bootstrap).toBe(`npx cdk bootstrap ${[...new Set(environments)].join(' ')}`);
 });
 
 test("the trial's pattern matches only the stacks of the deployment that gdf init names", async () => {
@@ -359,7 +359,7 @@ test("the trial's pattern matches only the stacks of the deployment that gdf ini
     `${read('bin/app.ts')}\nimport trial from '../failover.trial.config';\naddFailoverStacks(app, trial);`,
   );
   const listed = await run(commands.deployTrial.replace('cdk deploy', 'cdk list'), { env: { JITI_FS_CACHE: 'false' } });
-  expect(listed).toMatch(/^(trial-failover-\S+\n){3}$/);
+  expect(listed).toMatch(/^(trial-failover-\S+\n){5}$/);
 });
 
 test('the settings for automatic failover are accepted in the file that gdf init wrote', async () => {

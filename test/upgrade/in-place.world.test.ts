@@ -98,7 +98,8 @@ const deploy = async (released: string) => {
   const stacks = listLiveStacks(world, released);
   await runFirstCacheWatch(world);
   await withPublishedClient(world, { cache, region: east }, (client) => client.set('item', 'backed up'));
-  await makeFirstBackups(world);
+  // The release has no default backups.
+  await makeFirstBackups(world, Object.entries(config.backups ?? {}));
   await world.invoke(west, 'Restart');
   return { world, stacks };
 };

@@ -87,7 +87,8 @@ const deploy = async (file: object) => {
   await runFirstCacheWatch(world);
   await withPublishedClient(world, { cache: datastore, region: east }, (client) => client.set('session', 'somebody'));
   await withPublishedClient(world, { cache, region: east }, (client) => client.set('item', 'backed up'));
-  await makeFirstBackups(world);
+  // The release has no default backups.
+  await makeFirstBackups(world, Object.entries(config.backups ?? {}));
   world.elasticache.delays.createCluster = createMs;
   const all = listLiveStacks(world, released);
   // The update throws if it would replace a resource. The witness goes with the first Region.
