@@ -31,6 +31,7 @@ const updatable: Readonly<Record<string, readonly string[]>> = {
   [role]: ['Description', 'Policies', 'Tags'],
   [policy]: ['PolicyDocument'],
   [managedPolicy]: ['PolicyDocument'],
+  'AWS::S3::Bucket': ['ReplicationConfiguration'],
   'AWS::S3::BucketPolicy': ['PolicyDocument'],
   [lambdaFunction]: ['Code', 'Runtime', 'Timeout', 'Description', 'Environment', 'LoggingConfig', 'Role'],
   // A running execution keeps its definition, in AWS and in the sandbox.
