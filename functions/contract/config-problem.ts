@@ -105,7 +105,9 @@ const describeExpectation = (issue: z.core.$ZodIssue): string => {
     case 'invalid_type':
       return typeNames[issue.expected] ?? `a ${issue.expected}`;
     case 'invalid_value':
-      return issue.values.map((value) => `'${String(value)}'`).join(' or ');
+      return issue.values
+        .map((value) => (typeof value === 'boolean' ? String(value) : `'${String(value)}'`))
+        .join(' or ');
     case 'too_small':
       return `at least ${issue.minimum}${getUnit(issue.origin)}`;
     case 'too_big':

@@ -57,7 +57,7 @@ export const Datastore = z.strictObject({
   plainParameters: z.boolean().default(false),
   announcePrimary: z.boolean().default(true),
   ecsServices: EcsServices.optional(),
-  backup: z.union([z.literal(false), DatastoreBackup], 'expected false, or settings such as { keep: 14 }').optional(),
+  backup: z.union([z.literal(false), DatastoreBackup]).optional(),
 });
 export type Datastore = z.infer<typeof Datastore>;
 

@@ -51,7 +51,7 @@ test('the default entry is not part of the configuration, so defining it again c
 });
 
 test.each([
-  [{ backup: true }, undefined, /sessions\.backup: expected false, or settings/],
+  [{ backup: true }, undefined, /sessions\.backup: expected false or an object/],
   [{ backup: { keep: 0 } }, undefined, /sessions\.backup\.keep: /],
   [{ backup: { kep: 3 } }, undefined, /sessions\.backup\.kep: .*did you mean keep/],
   [{ backup: { every: '5h', at: '03:00' } }, undefined, /sessions\.backup\.every: .*together with at/],

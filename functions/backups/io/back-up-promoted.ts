@@ -19,17 +19,13 @@ export const backUpAfterPromotion = async (
   const entry = getBackedUpEntry(settings, name);
   if (entry.kind !== 'copy') return;
   const { region } = settings;
-  const parameter = valueOrUndefined(await readRegionParameter(ports, { region, name: entry.datastore }));
-  const promotedAt = findPromotionToBackUp(parameter, { region, now: ports.clock.now() });
-  if (promotedAt === undefined) return;
-  const [backups, { outage }] = await Promise.all([
-    readBackups(ports, settings, name),
-    ports.journal.readIncident(entry.datastore),
-  ]);
-  const hasBackup = backups.some(
-    ({ manifest }) => manifest?.region === region && Date.parse(manifest.dataFrom) >= promotedAt,
-  );
+  const { intent, outage } = await ports.journal.readIncident(entry.datastore);
+  const promotedAt = findPromotionToBackUp(intent, { region, now: ports.clock.now() });
   // A snapshot must not load a cache that is struggling, or stand in the way of the next promotion.
-  if (hasBackup || (outage && isOngoing(outage))) return;
+  if (promotedAt === undefined || (outage && isOngoing(outage))) return;
+  const parameter = valueOrUndefined(await readRegionParameter(ports, { region, name: entry.datastore }));
+  if (parameter?.primaryRegion !== region) return;
+  const backups = await readBackups(ports, settings, name);
+  if (backups.some(({ manifest, at }) => manifest?.region === region && at >= promotedAt)) return;
   await ports.executions.start(`${name}-after-promotion-${promotedAt}`, JSON.stringify({ cache: name }));
 };

@@ -1,4 +1,4 @@
-import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Intent } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import { dayMs, minuteMs } from '../../shared/time.ts';
 
@@ -7,13 +7,16 @@ import { dayMs, minuteMs } from '../../shared/time.ts';
 /** Spares a new primary while its clients reconnect, and skips a short game day. */
 const delayMs = 15 * minuteMs;
 
-/** Returns when this Region became the primary, if a backup is due unless it has taken one since. */
+/**
+ * Returns when the primary was moved to this Region, if a backup is due unless it has taken one since or lost the role.
+ * The parameter's `promotedAt` would miss a switchover.
+ */
 export const findPromotionToBackUp = (
-  parameter: PublishedEndpoint | undefined,
+  intent: Pick<Intent, 'kind' | 'to' | 'calledAt' | 'separateCalledAt'> | undefined,
   { region, now }: { readonly region: Region; readonly now: Date },
 ): number | undefined => {
-  if (parameter?.primaryRegion !== region || parameter.promotedAt === undefined) return undefined;
-  const promotedAt = Date.parse(parameter.promotedAt);
+  if (intent?.to !== region || intent.kind === 'first') return undefined;
+  const promotedAt = Date.parse(intent.separateCalledAt ?? intent.calledAt);
   const ageMs = now.getTime() - promotedAt;
   // After a day, the schedule has taken over.
   return ageMs >= delayMs && ageMs < dayMs ? promotedAt : undefined;

@@ -3,17 +3,20 @@ import { findPromotionToBackUp } from '../../../functions/backups/take/after-pro
 import { describeDataTiering } from '../../../functions/backups/take/backup-source.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
 
-const promoted = (minutes: number, primaryRegion = west) => ({ primaryRegion, promotedAt: instant(ago(minutes * 60)) });
+const minutesAgo = (minutes: number): string => instant(ago(minutes * 60));
+const intent = { kind: 'promote', to: west, calledAt: minutesAgo(15) } as const;
 
 test.each([
-  ['15 minutes after its promotion', promoted(15), ago(900)],
-  ['not while its clients reconnect', promoted(14), undefined],
-  ['not after a day', promoted(24 * 60), undefined],
-  ['not if another Region was promoted', promoted(20, east), undefined],
-  ['not after the first publication', { primaryRegion: west }, undefined],
-  ['not without a parameter', undefined, undefined],
-])('a Region backs up its datastore %s', (_, parameter, promotedAt) => {
-  expect(findPromotionToBackUp(parameter as never, { region: west, now: new Date(now) })).toBe(promotedAt);
+  ['15 minutes after its promotion', intent, ago(900)],
+  ['15 minutes after a switchover', { ...intent, kind: 'switchover' }, ago(900)],
+  ['not sooner after a separation', { ...intent, separateCalledAt: minutesAgo(5) }, undefined],
+  ['not while its clients reconnect', { ...intent, calledAt: minutesAgo(14) }, undefined],
+  ['not after a day', { ...intent, calledAt: minutesAgo(24 * 60) }, undefined],
+  ['not if another Region was promoted', { ...intent, to: east }, undefined],
+  ['not after the first publication', { ...intent, kind: 'first' }, undefined],
+  ['not if it has never been the primary', undefined, undefined],
+] as const)('a Region backs up its datastore %s', (_, lastIntent, promotedAt) => {
+  expect(findPromotionToBackUp(lastIntent, { region: west, now: new Date(now) })).toBe(promotedAt);
 });
 
 test('the reason that a tiered cluster has no backups names the cluster', () => {
