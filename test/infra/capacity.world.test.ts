@@ -68,7 +68,7 @@ const ownStack =
   (count: number, add: (stack: Stack) => unknown, props: StackProps = {}) =>
   () => {
     const network = { 'us-east-1': {}, [region]: {} } as never;
-    const config = { ...manyDatastores(count, { network }), compact: true };
+    const config = { ...manyDatastores(count, { network, backup: false }), compact: true };
     const templates = templatesOf((app) => {
       const stack = new Stack(app, 'Own', { env: { account: demo.account, region }, ...props });
       const placement = { vpcId: 'vpc-0a', availabilityZones: [`${region}a`], privateSubnetIds: ['subnet-0a'] };

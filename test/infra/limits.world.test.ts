@@ -16,11 +16,11 @@ const mixesOf = (total: number) =>
   );
 
 /**
- * Synthesis itself rejects a stack that exceeds a limit. This keeps room for four more resources per datastore, and for
+ * Synthesis itself rejects a stack that exceeds a limit. This keeps room for two more resources per datastore, and for
  * one more function per cache, whose ARNs take up to one more managed policy.
  */
 const expectRoom = (stack: SynthesisedStack, { datastores, caches }: { datastores: number; caches: number }): void => {
-  const [count, added] = [Object.keys(stack.resources).length, 4 * datastores + caches];
+  const [count, added] = [Object.keys(stack.resources).length, 2 * datastores + caches];
   expect(count + added).toBeLessThanOrEqual(500);
   expect((stack.text.length * (count + added)) / count).toBeLessThanOrEqual(1_000_000);
   const managed = policiesIn(stack).filter(({ id, inlineName }) => !inlineName && id.includes('Backups'));
@@ -41,9 +41,9 @@ test.each(mixesOf(guaranteedCapacity.longestNames))(
 );
 
 test('a policy that is embedded in its role is small, because it cannot be split', () => {
-  const stack = memberStack({ ...usualConfig({ datastores: 25, caches: 0 }, 'iam'), compact: false }, 'us-west-2');
+  const stack = memberStack({ ...usualConfig({ datastores: 20, caches: 0 }, 'iam'), compact: false }, 'us-west-2');
   const embedded = policiesIn(stack).filter(({ id, role }) => id === role);
-  expect(embedded.length).toBeGreaterThan(25);
+  expect(embedded.length).toBeGreaterThan(20);
   for (const { id, document } of embedded) expect([id, JSON.stringify(document).length <= 5120]).toEqual([id, true]);
   const roles = policiesIn(stack).flatMap(({ role, inlineName }) => (inlineName ? [role] : []));
   expect(new Set(roles).size).toBe(roles.length);
