@@ -183,6 +183,8 @@ const approveOnce: Upgrade = {
     const isAsked = (): boolean =>
       stage.see.pages().some(({ detail }) => String(detail?.subject).startsWith('APPROVE?'));
     await stage.until('a question', isAsked, { within: 10 * minute });
+    // The simulated upgrade kills a running function, and this one has only just sent its page.
+    await stage.advance(5000);
     for (const region of stage.regions) upgrade(region);
     await stage.people.approve(stage.preferred, 'ann');
     await promoted(stage);
