@@ -50,7 +50,7 @@ const flushAndLoad = async (region: string): Promise<string | null> => {
   await inCache(region, (client) => client.flushall());
   const command = await eventually(async () => {
     await runChecks();
-    const pages = JSON.stringify(world.history.entries.slice(from).filter(({ kind }) => kind === 'notice'));
+    const pages = JSON.stringify(world.history.entries.slice(from).filter(({ kind }) => kind === 'page'));
     expect(pages).toContain(`DATA LOST: sessions in ${region}`);
     return /gdf (load [\w -]+)/.exec(pages)?.[1];
   });
