@@ -1,5 +1,6 @@
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
+import { listBackupEntries } from '../../functions/contract/default-backups.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Profile } from '../../functions/contract/policy.ts';
@@ -20,9 +21,14 @@ const home = 'us-east-1';
  * The usage in a month without incidents. The datastores are configured as by `gdf init`, but with this profile, a
  * password and a pager.
  */
-export const idleDatastores = (profile: Profile, count: number): Promise<Usage> =>
+export const idleDatastores = async (profile: Profile, count: number): Promise<Usage> => {
+  const backup = await withMeteredWorld(buildDatastoresConfig(profile, 1), measureBackups);
   // One hour covers all periodic work. With many datastores, a shorter sample is accurate enough.
-  withMeteredWorld(buildDatastoresConfig(profile, count), (metered) => idleMonth(metered, count === 1 ? 60 : 10));
+  const idle = await withMeteredWorld(buildDatastoresConfig(profile, count), (metered) =>
+    idleMonth(metered, count === 1 ? 60 : 10),
+  );
+  return sum(idle, times(backup, count * daysPerMonth));
+};
 
 /** The number of CloudTrail management events that one datastore generates in an idle month. */
 export const idleEvents = (profile: Profile): Promise<number> =>
@@ -40,7 +46,7 @@ export const idleCache = async (): Promise<Usage> => {
   const open = configOf('backups', { profile: 'economy' });
   const caches = Object.entries(open.backups ?? {}).map(([name, cache]) => [name, withPassword(name, cache)]);
   const config = defineConfig({ ...open, backups: Object.fromEntries(caches) });
-  const without = await withMeteredWorld({ ...config, backups: undefined }, (metered) => idleMonth(metered, 60));
+  const without = await withMeteredWorld({ ...config, backups: undefined }, monthWithBackups);
   return sum(await withMeteredWorld(config, monthWithBackups), times(without, -1));
 };
 
@@ -56,10 +62,15 @@ export const idleOnlyCaches = (count: number): Promise<Usage> => {
   return withMeteredWorld(defineConfig({ ...config, backups: Object.fromEntries(copies) }), monthWithBackups);
 };
 
-const monthWithBackups = async (metered: MeteredWorld): Promise<Usage> => {
-  for (const cache of Object.keys(metered.world.config.backups ?? {})) await startBackup(metered, cache);
+/** The usage of one backup of everything that is backed up. */
+const measureBackups = async (metered: MeteredWorld): Promise<Usage> => {
+  for (const [cache] of listBackupEntries(metered.world.config)) await startBackup(metered, cache);
   const withBackup = await metered.usedIn(60);
-  const backup = sum(withBackup, times(await metered.usedIn(60), -1));
+  return sum(withBackup, times(await metered.usedIn(60), -1));
+};
+
+const monthWithBackups = async (metered: MeteredWorld): Promise<Usage> => {
+  const backup = await measureBackups(metered);
   return sum(await idleMonth(metered, 60), times(backup, daysPerMonth));
 };
 

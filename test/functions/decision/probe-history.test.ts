@@ -252,6 +252,17 @@ test.each<[what: string, before: object, loss: object]>([
   expect({ emptiedAt, flushedAt }).toEqual(loss);
 });
 
+test.each<[what: string, reading: object, emptiedAt: number | undefined]>([
+  ['has copied an empty primary', {}, now],
+  ['has restarted, and receives nothing', { offset: { stream: 'b', position: 1 } }, undefined],
+  ['still has its keys', { keys: 500 }, undefined],
+  ['cannot count its keys', { keys: undefined }, undefined],
+])('a replica without a heartbeat that %s', (_, parts, emptiedAt) => {
+  const before = probeMemory({ shards: [{ ...memory, stream: 'b', position: 1, heartbeatStream: 'a' }] });
+  const empty = { role: 'slave', heartbeat: undefined, keys: 0, offset: { stream: 'b', position: 900 } } as const;
+  expect(look(shards({ ...empty, ...parts }), { before }).shards[0]?.emptiedAt).toBe(emptiedAt);
+});
+
 test("a test write that the primary's Region made is remembered as delegated", () => {
   expect(look(touchAnswer({ remote: { reach: 'alive', wrote: true, delegatedTo: east } })).wasDelegated).toBe(true);
 });

@@ -108,6 +108,16 @@ test.each(['sessions', 'copy'])(
   },
 );
 
+test('a DATA LOST page names default backups by their datastore', () => {
+  const availability = { state: 'served', detail: 'a test write succeeded' } as const;
+  const loss = { datastore: 'sessions', isFlush: true };
+  const [backups] = listAffectedBackups({ config: example, region: away }, loss);
+  const { body } = messageOf(
+    buildDataLossPage({ ...loss, region: away, availability, at: 0, shards: ['0'], shardCount: 1, backups }),
+  );
+  expect(body).toMatch(/gdf load sessions\n.*datastores\.sessions\.backup\.flushedOnPurpose.*gdf backup sessions /s);
+});
+
 test('a backup learns from Probe only what the primary has just lost', () => {
   const shards = [
     { shard: '0', emptiedAt: ago(600) },
