@@ -21,7 +21,7 @@ interface Bill {
   readonly limitUsd?: number;
 }
 
-const limitsUsd = { economy: 7.5, fast: 11 };
+const limitsUsd = { economy: 8.5, fast: 12 };
 
 /** The cost must not grow faster than the number of datastores. */
 const idleMonths = (['economy', 'fast'] as const).flatMap((profile) =>

@@ -53,12 +53,10 @@ test.each<[string[], string, AccountCaches]>([
   expect(() => taken(choices, words)).toThrow(why);
 });
 
-test('the recovery Region must exist in the partition, be needed, and differ from the home Region', async () => {
+test('the recovery Region must exist in the partition and differ from the home Region, and datastores ignore it', async () => {
   expect(() => parseRegionList('us-west2', region)).toThrow('did you mean us-west-2');
   expect(() => parseRegionList('us-west-2,cn-north-1', region)).toThrow('cn-north-1 is not in the same partition');
-  await expect(assignRecoveryRegions([], { specifiedRegions: [region], canPrompt: false })).rejects.toThrow(
-    'specify them, or add --all',
-  );
+  expect(await assignRecoveryRegions([], { specifiedRegions: [region], canPrompt: false })).toEqual([]);
   await expect(assignRecoveryRegions(candidates, { specifiedRegions: [region], canPrompt: false })).rejects.toThrow(
     'lost together',
   );

@@ -152,7 +152,7 @@ const home = memberStack({ ...demo, datastores: Object.fromEntries(economical), 
 
 test('with the economy profile, alarms evaluate whole minutes', () => {
   const periods = home.ofType('AWS::CloudWatch::Alarm').map(({ Properties }) => Properties.Period);
-  expect(new Set(periods)).toEqual(new Set([60]));
+  expect(new Set(periods)).toEqual(new Set([60, 3600]));
 });
 
 test('readers may list the runs of a state machine that does not exist in the Region', () => {

@@ -62,5 +62,7 @@ test("a flush is paged and undone by the page's command, also after the primary 
   expect(await flushAndLoad(east)).toBe('kept');
   expect(await gdf(`switchover sessions --region ${west} --yes`)).toMatchObject({ status: 0 });
   expect(world.ssm.value(west, names.endpointParameter('sessions'))).toContain(`"primaryRegion":"${west}"`);
+  // Within two minutes, a second loss counts as the same one.
+  world.advance(3 * 60_000);
   expect(await flushAndLoad(west)).toBe('kept');
 });

@@ -13,9 +13,9 @@ import { type AccountCaches, describeIdConflict, hasIdConflict } from './select.
  */
 export const monthlyUsd = {
   /** With the `fast` profile. */
-  datastore: { first: 10.84, further: 6.62 },
+  datastore: { first: 11.93, further: 7.46 },
   /** With a spare in both Regions. `first` applies without datastores. */
-  cache: { first: 3.87, further: 1.48 },
+  cache: { first: 3.86, further: 1.48 },
   /** Daily backups for a week in two Regions, and for the further week in which S3 keeps a deleted one. */
   gigabyte: 1.24,
 } as const;
@@ -83,11 +83,11 @@ const formatCostLines = ({ found, planned }: Selection): readonly Line[] => {
   const [datastores, caches] = [found.length, planned.length];
   if (datastores + caches === 0) return [];
   const { first: firstCost, further: additionalCost } = datastores > 0 ? monthlyUsd.datastore : monthlyUsd.cache;
-  const storage = `a week of backups (US$ ${formatUsd(monthlyUsd.gigabyte)} per GB each month), restored clusters`;
+  const storage = `a week of backups (US$ ${formatUsd(monthlyUsd.gigabyte)} per GB each month)`;
   return [
     '',
     `Total: about US$ ${formatUsd(estimateMonthlyUsd(datastores, caches))} per month at us-east-1 prices, including US$ ${formatUsd(firstCost - additionalCost)} for shared resources.`,
-    `Not included: ${caches > 0 ? storage : 'your caches and secrets'}. See docs/measurements.md#cost`,
+    `Not included: ${caches > 0 ? `${storage}, restored clusters` : `${storage}, your caches and secrets`}. See docs/measurements.md#cost`,
   ];
 };
 
