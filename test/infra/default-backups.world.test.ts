@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import { type App, Stack } from 'aws-cdk-lib';
 import { GlobalDatastoreFailover } from '../../infra/index.ts';
-import { everyOption } from './configurations.ts';
-import { synthesise, templatesOf } from './synthesised.ts';
-import { grantsIn, stackOf } from './templates.ts';
+import { everyOption, everyPart, namesWithCapitals } from './configurations.ts';
+import { memberStack, synthesise, templatesOf } from './synthesised.ts';
+import { grantsIn, policiesIn, stackOf } from './templates.ts';
 
 const sessions = { ...Object(everyOption.datastores.sessions), backup: undefined };
 const config = { ...everyOption, pager: true, datastores: { sessions } };
@@ -38,4 +38,12 @@ test('an app without BackupCopies fails at synthesis, unless its datastores decl
     );
   expect(synthesiseAlone(config)).toThrow(/add BackupCopies.*or set backup: false/);
   expect(synthesiseAlone(everyOption)).not.toThrow();
+});
+
+test('no policy repeats a statement ID if a datastore and a cache both need credentials', () => {
+  for (const settings of [everyPart, namesWithCapitals])
+    for (const { id, document } of policiesIn(memberStack(settings, 'us-west-2'))) {
+      const sids = [Object(document).Statement].flat().flatMap(({ Sid }) => Sid ?? []);
+      expect([id, sids]).toEqual([id, [...new Set(sids)]]);
+    }
 });
