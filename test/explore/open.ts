@@ -28,7 +28,7 @@ export const openStories: readonly OpenStory[] = [
         },
       ],
       steps: [
-        { act: 'fail-back-all', of: 'catalog', region: 0, after: 'the beginning', seconds: 30, minutes: 0 },
+        { act: 'fail-back-all', of: 'catalog', region: 0, after: 'the beginning', seconds: 20, minutes: 0 },
         { act: 'tasks-unpeered', of: 'sessions', region: 0, after: 'a service was restarted', seconds: 0, minutes: 0 },
       ],
       lastsMinutes: 14,
@@ -283,7 +283,7 @@ export const openStories: readonly OpenStory[] = [
       before: [
         {
           steps: [
-            { act: 'cache-hangs', of: 'sessions', region: 0, after: 'the beginning', seconds: 0, minutes: 10 },
+            { act: 'cache-hangs', of: 'sessions', region: 0, after: 'the beginning', seconds: 45, minutes: 10 },
             { act: 'approve', of: 'sessions', region: 0, after: 'it was published', seconds: 300, minutes: 0 },
             {
               act: 'client-partition',
