@@ -6,6 +6,7 @@ import { Construct } from 'constructs';
 import type { BackedUpCache } from '../functions/contract/backups.ts';
 import type { Config, Datastore } from '../functions/contract/config.ts';
 import { formatConfigValue, listOrNone } from '../functions/contract/config-problem.ts';
+import { findDatastoreBackup, isMeasuredInRegion } from '../functions/contract/default-backups.ts';
 import {
   addressMembers,
   iamAuthMembers,
@@ -106,11 +107,15 @@ export class FailoverCache extends Construct {
    * if the metric is not published, because an alarm on it would never fire.
    */
   metric(metricName: CacheMetricName, options: MetricOptions = {}): Metric {
-    const { cache, name } = this;
+    // A datastore's `BackupAge` is published under the name of its backups.
+    const backups = metricName === metrics.backupAge ? findDatastoreBackup(this.context.config, this.name) : undefined;
+    const [name, cache] = backups ?? [this.name, this.cache];
     const choices = Object.keys(metricDefaults).filter((each) => (each === metrics.backupAge) === 'restore' in cache);
     if (!choices.includes(metricName))
       this.reject(formatChoices(`a metric of ${name}`, { choices, actual: metricName }));
-    const regions = Object.keys('restore' in cache ? cache.restore : cache.replicationGroups);
+    const regions = Object.keys(cache.replicationGroups).filter(
+      (each) => !('restore' in cache) || isMeasuredInRegion(cache, each),
+    );
     const { region = this.context.region, dimensionsMap } = options;
     if (!regions.includes(region))
       this.reject(formatChoices(`a Region that publishes ${metricName}`, { choices: regions, actual: region }));

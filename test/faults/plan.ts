@@ -1,4 +1,5 @@
 import { isNonAws } from '../../sandbox/faults.ts';
+import { configOf } from '../simulation/assembly/shapes.ts';
 import { loadHandlers } from '../simulation/functions/handlers.ts';
 import { simulateRun } from '../simulation.ts';
 import { type Site, sitesIn } from './call-site.ts';
@@ -24,6 +25,10 @@ const tried: Partial<Readonly<Record<FlowName, RegExp>>> = {
 /** On a game day, home takes over in the same way as the other Region does in a switchover. */
 const isMirrored = (flow: FlowName, { at }: Site): boolean => flow === 'gameDay' && at === 'home';
 
+/** A datastore's backups run beside a failover on their own schedule. The flows with a cache try those functions. */
+const isIncidental = (flow: FlowName, line: string): boolean =>
+  /^(\w+(Backups?|Snapshot)|WriteManifest)@/.test(line) && !configOf(flows[flow].shape ?? 'two').backups;
+
 /** In these flows the home Region stays up, so its functions can hit faults that heal. */
 const withoutOutage: readonly FlowName[] = ['reconcile', 'switchover', 'gameDay', 'restore'];
 
@@ -36,7 +41,8 @@ export const cellsOf = async (names = Object.keys(flows) as readonly FlowName[])
   const known = new Set<string>();
   for (const flow of names) {
     const sites = [...(await sitesOf(flow, flows[flow]))].filter(
-      ([line, site]) => (tried[flow]?.test(line) || !known.has(line)) && !isMirrored(flow, site),
+      ([line, site]) =>
+        (tried[flow]?.test(line) || !known.has(line)) && !isMirrored(flow, site) && !isIncidental(flow, line),
     );
     for (const [line, site] of sites) {
       known.add(line);

@@ -102,8 +102,8 @@ test('the deletion of most keys, but not nearly all, opens no incident', async (
   expect(incidents).toEqual([]);
 });
 
-test('the flush of a datastore opens an incident only if it has backups', async () => {
-  expect(await play({ shape: 'default' }, flush)).toEqual([]);
+test('the flush of a datastore opens an incident, with default backups or its own entry', async () => {
+  expect(await play({ shape: 'default' }, flush)).toEqual(matching(/EMPTIED\/flush open/));
   const incidents = await play({ shape: 'sharded-backups' }, async (stage, gdf) => {
     await flush(stage);
     await acceptLoss(stage.of('archive'), gdf);

@@ -60,7 +60,7 @@ test.each([{}, { ecsServices: true } as const])(
   (more) =>
     told({ ...seven, ...more }, async (stage, gdf) => {
       shortenDelays(stage);
-      const caches = Object.keys(stage.config.backups ?? {});
+      const caches = Object.keys({ ...stage.config.datastores, ...stage.config.backups });
       await expectTrueRows(stage, gdf);
       for (const name of caches) stage.of(name).caches.store(home, 200);
       await Promise.all(caches.map((name) => gdf(`gdf backup ${name}`)));

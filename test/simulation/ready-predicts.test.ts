@@ -77,6 +77,7 @@ test.each([{ profile: 'economy' } as const, initDefaults])(
       const page = stage.see.pages(away).find(({ detail }) => String(detail?.subject).endsWith('StandbyDown'));
       expect(page?.detail?.message).toMatch(/^(?!.*gdf bootstrap).*:secret:/s);
       allow();
+      await gdf('gdf backup sessions');
       await stage.advance(10 * minuteMs);
       expect(await gdf('gdf ready sessions')).toMatchObject({ status: 0 });
     }),

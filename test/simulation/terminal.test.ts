@@ -49,6 +49,8 @@ test('when everything is healthy, each command fits 80 columns and ends with its
   atATerminal({ shape: 'backups' }, async (type) => {
     await type('gdf status', /^catalog: There is no good backup in us-west-2\. For next steps: \S+ ready catalog$/);
     await type('gdf ready', /^Not ready for a restore: catalog in us-west-2\.$/);
+    await type('gdf ready sessions', /^Not ready for a loss of keys: check the backups of sessions\.$/);
+    await type('gdf backup sessions', /is complete\.$/);
     await type(
       'gdf ready sessions',
       /^Ready for a failover \(last full check at \d.* UTC\)\. None of the findings above would block it\.$/,

@@ -17,6 +17,7 @@ import { listBackupReadiness, listBackupRows, summariseBackupReadiness } from '.
 import {
   formatCurrentStatusLines,
   formatReadinessLines,
+  isInOutage,
   isReady,
   listRegionReadiness,
   summariseReadiness,
@@ -64,7 +65,8 @@ export const showReadiness = async (connection: Connection, name: string | undef
   const conclusions = withServiceSummary(
     [
       ...summariseReadiness(datastoreResults),
-      ...summariseBackupReadiness(backupResults),
+      // An outage comes first, and may be why the backups cannot be read.
+      ...(statuses.some(isInOutage) ? [] : summariseBackupReadiness(backupResults)),
       ...summariseCacheReadiness(cacheResults),
     ],
     services,

@@ -1,4 +1,4 @@
-import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
+import { type Cluster, getSpareId, type WithClusters } from '../../contract/backup-clusters.ts';
 import type { Backup, WrittenManifest } from '../../contract/backup-run.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { isUrgentLoss, type KeyLoss } from '../../contract/lineage.ts';
