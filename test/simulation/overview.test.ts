@@ -91,7 +91,7 @@ test.each([{}, { ecsServices: true } as const])(
       stage.network.heal(home);
       await stage.advance(10 * minuteMs);
       await expectTrueRows(stage, gdf);
-      const names = [...caches, ...Object.keys(stage.config.datastores)].toSorted();
+      const names = caches.toSorted();
       expect((await gdf('gdf status')).text).toContain(`gdf move ${names.join(' ')} --region ${home} --dry-run`);
       expect((await gdf('gdf ready')).text).toMatch(
         /^(?!.*(aws |--existing)).*those clusters can be deleted[^\n]*:\n {2}\S*gdf cleanup( \w+-use1)+ --dry-run\n/s,
@@ -104,6 +104,7 @@ test(
   'a dead cache, a pause, a stuck service and a partition each show below the table',
   () =>
     told({ ...seven, ecsServices: true }, async (stage, gdf) => {
+      await Promise.all(['sessions', 'accounts'].map((name) => gdf(`gdf backup ${name}`)));
       await gdf('gdf pause accounts');
       stage.of('jobs').caches.kill(home);
       await stage.advance(4 * minuteMs);

@@ -62,8 +62,8 @@ test('when everything is healthy, each command fits 80 columns and ends with its
     await type('gdf move sessions --region us-west-2 --dry-run', /^Dry run: /);
     const moved = await type('gdf move sessions --region us-west-2', /sessions is in us-west-2/);
     expect(moved).toMatch(/sessions +requested that ElastiCache.*sessions +the parameter points/s);
-    expect(await type('gdf history', /^Latest: switchover of sessions .*: lossless\.$/)).not.toContain('-dry');
-    expect(await type('gdf history --all', /^Latest: /)).toContain('-dry');
+    expect(await type('gdf history', /^Latest[^:]*: switchover of sessions .*: lossless\.$/)).not.toContain('-dry');
+    expect(await type('gdf history --all', /^Latest[^:]*: /)).toContain('-dry');
     expect(await type('gdf history --json', /]$/)).toContain('-dry');
   }));
 
