@@ -9,14 +9,14 @@ import { formatDateTime, formatDuration } from '../../../functions/shared/time.t
 import { danger, type Piece, warning } from '../../output/text.ts';
 import type { Conclusion, LastCheck, Row } from '../readiness/rows.ts';
 import type { NextStep } from '../status/steps.ts';
-import type { DefaultBackups } from './default-backups.ts';
+import type { DatastoreBackups } from './read-backups.ts';
 import type { Status } from './read-status.ts';
 
-/** What `gdf status` and `gdf ready` say about a datastore's default backups. Every function in this file is pure. */
+/** What `gdf status` and `gdf ready` say about a datastore's backups. Every function in this file is pure. */
 
 type BackupStatus = Pick<Status, 'name' | 'backups' | 'readAt'>;
 
-export const formatLastBackupCell = ({ lastGood, unread }: DefaultBackups, now: number): Piece => {
+export const formatLastBackupCell = ({ lastGood, unread }: DatastoreBackups, now: number): Piece => {
   if (lastGood) return `${formatDuration(now - Date.parse(lastGood.dataFrom))} old`;
   return unread.length > 0 ? warning('unknown') : danger('none');
 };
@@ -50,7 +50,7 @@ export const listBackupSteps = (status: BackupStatus): readonly NextStep[] => {
 const offerBackup = (name: string): Advice => advice`To back it up now: ${gdfCommand('backup', name)}`;
 
 /** The age limit is that of the `backup-age` alarm. */
-const describeMissingBackup = ({ cache, lastGood, unread }: DefaultBackups, now: number): string | undefined => {
+const describeMissingBackup = ({ cache, lastGood, unread }: DatastoreBackups, now: number): string | undefined => {
   const caveat = unread.length > 0 ? `, but the backups in ${unread.join(' and ')} could not be read` : '';
   if (!lastGood) return `No good backup was found${caveat}`;
   const ageMs = now - Date.parse(lastGood.dataFrom);

@@ -1,5 +1,7 @@
 import { monitoring } from '../../../functions/aws/monitoring.ts';
+import { findBackedUpDatastore } from '../../../functions/contract/backup-clusters.ts';
 import type { Datastore } from '../../../functions/contract/config.ts';
+import type { BackupEntry } from '../../../functions/contract/default-backups.ts';
 import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
 import type { Intent } from '../../../functions/contract/journal.ts';
 import type { Region } from '../../../functions/contract/region.ts';
@@ -20,9 +22,9 @@ import { evaluateServiceStates, readServices } from '../services/read-services.t
 import { getServiceLayout, type ServiceLayout } from '../services/service-layout.ts';
 import type { BackgroundRead } from '../status/notes.ts';
 import type { WritesNote } from '../status/recent-writes.ts';
-import { type DefaultBackups, readDefaultBackups } from './default-backups.ts';
 import { type FlagStatus, readFlag } from './flag-status.ts';
 import { readPrimaryWrites } from './primary-writes.ts';
+import { type DatastoreBackups, readDatastoreBackups } from './read-backups.ts';
 import { type RegionStatus, readRegion, withDeployedProfile } from './read-region.ts';
 import { evaluateStoredAvailability } from './stored-availability.ts';
 
@@ -46,7 +48,7 @@ export interface Status {
   /** Only `gdf status` sets this, from one read for all caches. */
   readonly pagerFailures?: readonly PagerFailure[];
   /** Only `gdf status` and `gdf ready` set this. */
-  readonly backups?: DefaultBackups | undefined;
+  readonly backups?: DatastoreBackups | undefined;
   /** The last primary change in the journals, or the Region that recorded it if that Region is not responding. */
   readonly lastChange: Intent | { readonly unreadIn: Region } | undefined;
 }
@@ -86,11 +88,16 @@ export const readStatus = async (session: Session, name: string, datastoreConfig
   };
 };
 
-/** Like `readStatus`, with the datastore's default backups. */
-export const readStatusWithBackups = async (session: Session, [name, datastore]: NamedDatastore): Promise<Status> => {
+/** Like `readStatus`, with the datastore's backups, unless they are among the `caches` that are shown separately. */
+export const readStatusWithBackups = async (
+  session: Session,
+  [name, datastore]: NamedDatastore,
+  caches: readonly BackupEntry[],
+): Promise<Status> => {
+  const isSeparate = caches.some(([, cache]) => findBackedUpDatastore(session.config, cache) === name);
   const [status, backups] = await Promise.all([
     readStatus(session, name, datastore),
-    readDefaultBackups(session, name),
+    isSeparate ? undefined : readDatastoreBackups(session, name),
   ]);
   return { ...status, backups };
 };

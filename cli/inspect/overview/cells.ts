@@ -67,7 +67,7 @@ const formatStandbyCell = (status: Status): Piece => {
   return warning(wereAllRead ? 'none' : 'unknown');
 };
 
-/** The Region that would take over, and the age of the last good default backup. */
+/** The Region that would take over, and the age of the last good backup. */
 export const formatFallbackCell = (status: Status): Piece => {
   const standby = formatStandbyCell(status);
   if (!status.backups) return standby;

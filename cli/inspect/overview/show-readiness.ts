@@ -37,7 +37,7 @@ import { formatReadyOverview, type ReadinessData } from './ready-overview.ts';
 export const showReadiness = async (connection: Connection, name: string | undefined): Promise<number> => {
   const session = await openSession(connection);
   const { datastores, caches } = selectDatastoresAndCaches(session.config, name);
-  const reads = datastores.map((entry) => readStatusWithBackups(session, entry));
+  const reads = datastores.map((entry) => readStatusWithBackups(session, entry, caches));
   const selected = [...datastores, ...caches];
   const [statuses, { states: cacheStates, failures }, services, pagerFailures] = await Promise.all([
     Promise.all(reads),

@@ -1,3 +1,4 @@
+import { findBackedUpDatastore } from '../../../functions/contract/backup-clusters.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { type Connection, openSession, type Session } from '../../aws/session.ts';
 import { assertValidCredentials, explainRejections } from '../../output/failure.ts';
@@ -28,10 +29,14 @@ export const showStatus = async (
   name: string | undefined,
 ): Promise<() => Promise<number>> => {
   const session = await openSession(connection);
-  const { datastores, caches } = selectDatastoresAndCaches(session.config, name);
+  const { datastores, caches: selected } = selectDatastoresAndCaches(session.config, name);
+  // A datastore's row shows its backups. Scripts still get an object for each entry under `backups`.
+  const caches = selected.filter(
+    ([, cache]) => name !== undefined || connection.output === 'json' || !findBackedUpDatastore(session.config, cache),
+  );
   return async () => {
     const [datastoreReads, { states: cacheReads, failures }, pagerFailures] = await Promise.all([
-      Promise.all(datastores.map((entry) => readStatusWithBackups(session, entry))),
+      Promise.all(datastores.map((entry) => readStatusWithBackups(session, entry, caches))),
       readCaches(session, caches),
       readPagerFailures(session, [...datastores, ...caches]),
     ]);

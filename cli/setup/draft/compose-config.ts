@@ -60,6 +60,10 @@ export const getShardCount = (clusters: readonly Cluster[]): number =>
 export const buildClusterModeSetting = (clusters: readonly Cluster[]): Pick<DatastoreInput, 'clusterMode'> =>
   clusters.some(({ group }) => group.ClusterEnabled) ? { clusterMode: true } : {};
 
+/** AWS cannot export such a cluster's backups. */
+export const hasDataTiering = ({ clusters }: Pick<DiscoveredDatastore, 'clusters'>): boolean =>
+  clusters.some(({ group }) => group.DataTiering === 'enabled');
+
 export const listMemberRegions = (selectedDatastores: readonly DiscoveredDatastore[]): string[] =>
   [...new Set(selectedDatastores.flatMap(({ clusters }) => clusters.map(({ region }) => region)))].sort();
 
@@ -195,6 +199,6 @@ const buildDatastore = (
     preference: [...clusters.slice(1), ...clusters.slice(0, 1)].map(({ region }) => region),
     policy: { automation: 'approve' },
     profile: 'fast',
-    ...(clusters.some(({ group }) => group.DataTiering === 'enabled') && { backup: false as const }),
+    ...(hasDataTiering({ clusters }) && { backup: false as const }),
   };
 };

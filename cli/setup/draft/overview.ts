@@ -2,7 +2,7 @@ import { describeDeployment } from '../../../functions/contract/deployment.ts';
 import { type Line, table } from '../../output/text.ts';
 import { getClusterId } from './cache-names.ts';
 import type { DiscoveredDatastore } from './compose-config.ts';
-import { getUniqueDatastoreName } from './compose-config.ts';
+import { getUniqueDatastoreName, hasDataTiering } from './compose-config.ts';
 import type { ProtectedCache } from './read-protected.ts';
 import type { CacheToBackUp } from './read-settings.ts';
 import { type AccountCaches, describeIdConflict, hasIdConflict } from './select.ts';
@@ -58,7 +58,7 @@ const buildDatastoreRows = ({ datastores, deployed }: AccountCaches, { found }: 
     const [primary = '', ...secondaries] = regions;
     const owner = deployed.find((entry) => entry.name === name && regions.includes(entry.region));
     if (!found.includes(datastore)) return [datastore.id, primary, '', explainExclusion(owner, `specify ${name}`)];
-    const protection = `failover to ${secondaries.join(' or ')}, as ${name}`;
+    const protection = `failover to ${secondaries.join(' or ')}${hasDataTiering(datastore) ? '' : ' and daily backups'}, as ${name}`;
     return [datastore.id, primary, formatUsd(monthlyUsd.datastore.further), protection];
   });
 

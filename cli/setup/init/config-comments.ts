@@ -11,7 +11,7 @@ export const comments: Readonly<Record<string, string>> = {
   compact:
     'Functions with the same privileges share a role, and all functions share three log groups. Do not change this after you deploy, because that deletes the function logs. See SECURITY.md.',
   backups:
-    'Caches without a standby. Each is backed up to a second Region and restored on demand. See docs/backups.md.',
+    'Each entry is backed up to a second Region and restored on demand. A datastore without an entry is backed up too, but its restore cannot be tested. See docs/backups.md.',
   backup: 'AWS cannot export a cluster with data tiering, so this datastore is not backed up.',
   home: 'The Region of the existing cluster. The ID in the other Region is for the cluster that a restore creates.',
   kind: "'serverless', or 'node' for a standalone node. The IDs go in `replicationGroups` for every kind of cache.",
@@ -58,6 +58,5 @@ export const optionalSettings: Readonly<Record<string, readonly string[]>> = {
   spare: ["testSchedule: 'cron(0 9 ? * TUE#1 *)', // Tests a restore every month. AWS charges for each test cluster."],
   preference: [
     "clientAlarms: [{ region: 'eu-west-1', name: 'writes-fail' }], // Confirms an outage. In a Region without members.",
-    "backup: { at: '03:00' }, // Backups are taken daily, by default at the time of the first deployment. In UTC.",
   ],
 };

@@ -4,6 +4,7 @@ import { terminal } from '../../output/terminal.ts';
 import { bootstrapDraft, showBootstrapPlan } from '../bootstrap/bootstrap-draft.ts';
 import { parseBootstrapOptions } from '../bootstrap/options.ts';
 import { toStackDocuments } from '../bootstrap/stacks.ts';
+import { withDatastoreBackups } from '../draft/datastore-backups.ts';
 import { draftConfig } from '../draft/draft-config.ts';
 import { type InitOptions, parseInitOptions } from '../draft/init-options.ts';
 import { readConfiguredRegion } from '../draft/partition.ts';
@@ -38,7 +39,7 @@ export const writeConfig = async (options: InitOptions, names: readonly string[]
     if (request.output === 'json') terminal.printData({ stacks: toStackDocuments(result.pending.stacks) });
     return 1;
   }
-  const review = await reviewConfig(aws, { request, draft, config: result.config });
+  const review = await reviewConfig(aws, { request, draft, config: withDatastoreBackups(result.config, draft) });
   outputConfig(review);
   printSummary(review);
   return review.problems.length > 0 ? 1 : 0;

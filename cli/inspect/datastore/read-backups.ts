@@ -4,7 +4,7 @@ import { readBackups } from '../../../functions/backups/io/read-backups.ts';
 import { readLastCheck, readLosses } from '../../../functions/backups/io/records.ts';
 import { findUnresolvedLoss } from '../../../functions/backups/take/suspect-backup.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
-import { findDatastoreBackup, isLoadOnly } from '../../../functions/contract/default-backups.ts';
+import { findDatastoreBackup } from '../../../functions/contract/default-backups.ts';
 import type { KeyLoss } from '../../../functions/contract/lineage.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import type { Region } from '../../../functions/contract/region.ts';
@@ -14,8 +14,8 @@ import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { openRegionJournal } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';
 
-/** The state of a datastore's default backups. An entry under `backups` has a status of its own. */
-export interface DefaultBackups {
+/** The state of a datastore's backups. Whether they can be restored is not part of it. */
+export interface DatastoreBackups {
   readonly name: string;
   readonly cache: BackedUpCache;
   readonly lastGood: Manifest | undefined;
@@ -24,13 +24,16 @@ export interface DefaultBackups {
   /** A key loss that nobody has accepted yet. */
   readonly loss: KeyLoss | undefined;
   /** What the hourly checks have found. */
-  readonly findings: readonly (RestoreFinding & { readonly region: Region })[];
+  readonly findings: readonly RestoreFinding[];
 }
 
-/** Undefined unless the datastore has default backups. Never rejects. */
-export const readDefaultBackups = async (session: Session, datastore: string): Promise<DefaultBackups | undefined> => {
+/** Undefined if the datastore is not backed up. Never rejects. */
+export const readDatastoreBackups = async (
+  session: Session,
+  datastore: string,
+): Promise<DatastoreBackups | undefined> => {
   const entry = findDatastoreBackup(session.config, datastore);
-  if (!entry || !isLoadOnly(entry[1])) return undefined;
+  if (!entry) return undefined;
   const [name, cache] = entry;
   const regions = Object.keys(cache.replicationGroups);
   const [listings, records] = await Promise.all([
@@ -60,11 +63,14 @@ const listBackups = async (session: Session, { region, name }: Location) => {
   return valueOrUndefined(await callWithTimeout(session, region, list));
 };
 
+/** The other findings of an entry under `backups` concern its restore. */
+const backupSubjects: readonly string[] = ['backup', 'buckets', 'files', 'peak'];
+
 const readRecords = async (session: Session, { region, name }: Location) => {
   const read = attempt(async () => {
     const journal = await openRegionJournal(session, region);
     const [losses, check] = await Promise.all([readLosses(journal, { cache: name }), readLastCheck(journal, name)]);
-    return { losses, findings: (check?.findings ?? []).map((finding) => ({ ...finding, region })) };
+    return { losses, findings: (check?.findings ?? []).filter(({ subject }) => backupSubjects.includes(subject)) };
   });
   return valueOrUndefined(await session.withTimeout(region, read));
 };
