@@ -4,6 +4,7 @@ import {
   failover,
   gameDayAlarms,
   idleCache,
+  idleDatastoreEntry,
   idleDatastores,
   idleEvents,
   idleOnlyCaches,
@@ -60,6 +61,10 @@ const bills: Readonly<Record<string, Bill>> = {
     description: 'an idle month of one cache that is backed up daily, excluding storage',
     usage: idleCache,
     limitUsd: 1.3,
+  },
+  'datastore-entry': {
+    description: "a month of a datastore's entry under backups, beyond its default backups",
+    usage: idleDatastoreEntry,
   },
   'only-cache': { description: 'an idle month of one such cache, without a datastore', usage: () => idleOnlyCaches(1) },
   'only-caches-5': {

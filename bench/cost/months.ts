@@ -30,6 +30,24 @@ export const idleDatastores = async (profile: Profile, count: number): Promise<U
   return sum(idle, times(backup, count * daysPerMonth));
 };
 
+/** The monthly usage that a datastore's entry under `backups`, as `gdf init` writes it, adds to its default backups. */
+export const idleDatastoreEntry = async (): Promise<Usage> => {
+  const config = buildDatastoresConfig('economy', 1);
+  const entries = listBackupEntries(config).map(([name, { replicationGroups, ...entry }]) => [
+    name,
+    {
+      ...entry,
+      replicationGroups: { ...replicationGroups, 'us-west-2': `${name}-usw2` },
+      restore: { 'us-west-2': { subnetGroup: 'caches', securityGroups: entry.network['us-west-2']?.securityGroups } },
+    },
+  ]);
+  const withEntry = defineConfig({ ...config, backups: Object.fromEntries(entries) });
+  return sum(
+    await withMeteredWorld(withEntry, monthWithBackups),
+    times(await withMeteredWorld(config, monthWithBackups), -1),
+  );
+};
+
 /** The number of CloudTrail management events that one datastore generates in an idle month. */
 export const idleEvents = (profile: Profile): Promise<number> =>
   withMeteredWorld(buildDatastoresConfig(profile, 1), async ({ world: { history }, usedIn }) => {
