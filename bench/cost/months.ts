@@ -108,7 +108,10 @@ export const idleService = async (): Promise<Usage> => {
   const ecsServices = Object.fromEntries(config.regions.map((region) => [region, [webService]]));
   const listing = Object.entries(config.datastores).map(([name, datastore]) => [name, { ...datastore, ecsServices }]);
   const withService = defineConfig({ ...config, datastores: Object.fromEntries(listing) });
-  return sum(await withMeteredWorld(withService, monthWithBackups), times(await idleDatastores('economy', 1), -1));
+  return sum(
+    await withMeteredWorld(withService, monthWithBackups),
+    times(await withMeteredWorld(config, monthWithBackups), -1),
+  );
 };
 
 /** The usage that `gameDays` adds to a month in which no game day runs. */

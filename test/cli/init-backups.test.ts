@@ -128,7 +128,7 @@ test('if there is a Global Datastore, even an unreadable one, gdf init only incl
     status: 0,
     err: expect.stringContaining('nothing yet: specify catalog, or add --all'),
   });
-  expect(usual.config).not.toHaveProperty('backups');
+  expect(Object.keys(usual.config.backups)).toEqual(['sessions-backup']);
   expect(all).toMatchObject({
     status: 0,
     config: { datastores: { sessions: {} }, backups: { catalog: {}, carts: {} } },
@@ -154,4 +154,33 @@ test.each([
   expect(config.backups.catalog.access.auth).toEqual(
     login === 'none' ? 'none' : { secret: { [home]: 'FILL IN', [away]: 'FILL IN' } },
   );
+});
+
+const withDatastore = (group: object = {}) => {
+  const member = [...datastore('sessions', group), subnets('caches')];
+  return { regions: { [home]: member, [away]: member } };
+};
+
+test("a datastore's backups are written out with its secondary's settings, under the default's name", async () => {
+  const { status, config } = await init(withDatastore(), toAway);
+  expect([status, defineConfig(config).backups]).toMatchObject([
+    0,
+    {
+      'sessions-backup': {
+        replicationGroups: { [home]: 'sessions', [away]: 'sessions-backup-usw2' },
+        restore: { [away]: { subnetGroup: 'caches', securityGroups: ['sg-00000001'] } },
+      },
+    },
+  ]);
+});
+
+test('a datastore keeps its default backups if its secret would have to be filled in twice', async () => {
+  const { config } = await init(withDatastore({ AuthTokenEnabled: true, TransitEncryptionEnabled: true }));
+  expect([config.backups, config.datastores.sessions.backup]).toEqual([undefined, undefined]);
+});
+
+test('a datastore with data tiering declines backups', async () => {
+  const { config, err } = await init(withDatastore({ DataTiering: 'enabled' }));
+  expect([config.backups, config.datastores.sessions.backup]).toEqual([undefined, false]);
+  expect(err).not.toContain('daily backups');
 });

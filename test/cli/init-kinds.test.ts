@@ -83,7 +83,7 @@ test('a serverless cache with the same id as a member is neither mistaken for th
     ['--all'],
   );
   expect(status).toBe(0);
-  expect(config).not.toHaveProperty('backups');
+  expect(Object.keys(config.backups)).toEqual(['sessions-backup']);
   expect(err).toMatch(/needs its own deployment: \S*gdf init sessions-use1 --deployment NAME/);
 });
 

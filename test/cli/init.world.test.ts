@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from '@jest/globals';
+import { listCachesWithClients } from '../../cli/setup/export/terraform/caches.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { names } from '../../functions/contract/names.ts';
 import { runFirstCacheWatch } from '../../sandbox/world/first-checks.ts';
@@ -43,7 +44,7 @@ test('the sandbox starts with that configuration and publishes every cache', asy
   try {
     await world.invoke(home, 'Reconcile');
     await runFirstCacheWatch(world);
-    const all = Object.keys({ ...config.datastores, ...config.backups });
+    const all = listCachesWithClients(config).map(([name]) => name);
     expect(all.filter((name) => !world.ssm.value(home, names.endpointParameter(name)))).toEqual([]);
   } finally {
     await world.stop();

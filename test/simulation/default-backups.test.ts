@@ -65,6 +65,8 @@ test('deleted backups open one incident, and gdf ready fails until there is a ne
       await stage.advance(70 * minuteMs);
     });
     expect(incidents).toMatchObject([{ text: expect.stringMatching(/BackupDamaged/) }]);
+    expect((await gdf('gdf status')).text).toMatch(/BackupDamaged.*gdf ready sessions-backup/);
+    expect(await gdf('gdf ready sessions-backup')).toMatchObject(saying(1, /deleted early/));
     expect(await gdf('gdf backup sessions')).toMatchObject({ status: 0 });
     expect(await gdf('gdf ready')).toMatchObject({ status: 0 });
   }));
@@ -89,4 +91,43 @@ test('gdf refuses to restore default backups, and names gdf load', () =>
   told(setting, async (_, gdf) => {
     for (const line of ['restore sessions', 'restore sessions-backup --test', 'restore --all --test'])
       expect(await gdf(`gdf ${line}`)).toMatchObject(saying(2, /sessions is a datastore.*gdf load sessions/s));
+  }));
+
+test('a datastore with data tiering gets one email, and no snapshot or incident', () =>
+  told(setting, async (stage, gdf) => {
+    for (const region of stage.regions)
+      stage.elasticache.changeReplicationGroup(stage.caches.clusterIn(region), { nodeType: 'cache.r6gd.xlarge' });
+    const incidents = await collectIncidents(stage, async () => {
+      expect(await gdf('gdf backup sessions')).toMatchObject(saying(1, /uses data tiering/));
+      await stage.advance(5 * hourMs);
+    });
+    const pages = stage.see.pages().map(({ detail }) => String(detail?.message));
+    expect([incidents, listSnapshotRegions(stage, 0)]).toEqual([[], []]);
+    expect(pages).toEqual([expect.stringContaining('datastores.sessions.backup to false')]);
+    expect(await gdf('gdf ready')).toMatchObject(saying(1, /data tiering/));
+  }));
+
+test('a scheduled game day does not start during a snapshot', () =>
+  told({ ...setting, gameDays: true }, async (stage, gdf) => {
+    stage.elasticache.delays.snapshot = 10 * minuteMs;
+    const backup = gdf('gdf backup sessions');
+    await stage.advance(minuteMs);
+    await stage.people.start(away, { requestedBy: 'schedule' }, { workflow: 'game-day' });
+    await stage.advance(minuteMs);
+    expect(stage.see.pages().at(-1)?.detail?.message).toMatch(/taking a snapshot of sessions-use1/);
+    expect(await backup).toMatchObject({ status: 0 });
+  }));
+
+test('a failover does not wait for a snapshot, and a rejected promotion names it', () =>
+  told(setting, async (stage, gdf) => {
+    stage.elasticache.delays.snapshot = 20 * minuteMs;
+    await stage.people.start(home, { cache: 'sessions', datastore: undefined }, { workflow: 'backup' });
+    await stage.advance(minuteMs);
+    const allow = stage.faults.add({ operation: 'FailoverGlobalReplicationGroup' }, { kind: 'deny' });
+    const switchover = `gdf switchover sessions --region ${away}`;
+    expect(await gdf(switchover)).toMatchObject(saying(1, /taking a snapshot of sessions-use1/));
+    allow();
+    await stage.advance(2 * minuteMs);
+    expect(await gdf(switchover)).toMatchObject({ status: 0 });
+    expect(stage.now() - Number(stage.history.entries[0]?.at)).toBeLessThan(20 * minuteMs);
   }));

@@ -25,13 +25,7 @@ export const listBackupSteps = (status: BackupStatus): readonly NextStep[] => {
   const { name, backups, readAt } = status;
   if (!backups) return [];
   const { loss, lastGood } = backups;
-  if (!loss) {
-    const text = backups.unread.length > 0 ? undefined : describeMissingBackup(backups, readAt);
-    // The first backup takes a while, and an outage must not be mistaken for a reason to take one.
-    return text && lastGood
-      ? [{ action: 'back up', severity: 'reminder', text: `${text}.`, command: offerBackup(name) }]
-      : [];
-  }
+  if (!loss) return listUpkeepSteps(name, { backups, now: readAt });
   const accept = advice`If the data in the cache is correct, accept it: ${gdfCommand('backup', name, { accept: true })}`;
   const describe = (when: string): string => `Keys were lost${when}, so new backups are suspect.`;
   const backup = lastGood ? describeRollbackBackup(lastGood, new Date(readAt)) : 'No good backup was found.';
@@ -45,6 +39,22 @@ export const listBackupSteps = (status: BackupStatus): readonly NextStep[] => {
       alternatives: lastGood ? [accept] : [],
     },
   ];
+};
+
+/** Only findings that have been paged are repeated here. `gdf ready` has all of them. */
+const listUpkeepSteps = (
+  name: string,
+  { backups, now }: { readonly backups: DatastoreBackups; readonly now: number },
+): readonly NextStep[] => {
+  const reasons = new Set(backups.findings.flatMap(({ reason, pagedAt }) => (pagedAt ? reason : [])));
+  if (reasons.size > 0) {
+    const text = `${backups.name} has a problem: ${[...reasons].join(', ')}.`;
+    const command = advice`For details: ${gdfCommand('ready', backups.name)}`;
+    return [{ action: 'check', severity: 'reminder', text, command }];
+  }
+  // The first backup takes a while, and an unreachable Region may have a newer one.
+  const stale = backups.lastGood && backups.unread.length === 0 && describeMissingBackup(backups, now);
+  return stale ? [{ action: 'back up', severity: 'reminder', text: `${stale}.`, command: offerBackup(name) }] : [];
 };
 
 const offerBackup = (name: string): Advice => advice`To back it up now: ${gdfCommand('backup', name)}`;
@@ -66,10 +76,13 @@ export interface BackupReadiness extends LastCheck<{ readonly reason: string; re
   readonly isReady: boolean;
 }
 
+/** The other findings of an entry under `backups` concern its restore. */
+const backupSubjects: readonly string[] = ['backup', 'buckets', 'files', 'peak'];
+
 export const listBackupReadiness = ({ name, backups, readAt }: BackupStatus): readonly BackupReadiness[] => {
   if (!backups) return [];
   const stored = backups.findings
-    .filter(({ reason }) => reason !== 'NoBackup')
+    .filter(({ reason, subject }) => reason !== 'NoBackup' && backupSubjects.includes(subject))
     .map((finding) => ({
       reason: finding.reason,
       detail: formatRestoreFinding(finding),

@@ -14,7 +14,7 @@ import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { openRegionJournal } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';
 
-/** The state of a datastore's backups. Whether they can be restored is not part of it. */
+/** The state of a datastore's backups. */
 export interface DatastoreBackups {
   readonly name: string;
   readonly cache: BackedUpCache;
@@ -63,14 +63,11 @@ const listBackups = async (session: Session, { region, name }: Location) => {
   return valueOrUndefined(await callWithTimeout(session, region, list));
 };
 
-/** The other findings of an entry under `backups` concern its restore. */
-const backupSubjects: readonly string[] = ['backup', 'buckets', 'files', 'peak'];
-
 const readRecords = async (session: Session, { region, name }: Location) => {
   const read = attempt(async () => {
     const journal = await openRegionJournal(session, region);
     const [losses, check] = await Promise.all([readLosses(journal, { cache: name }), readLastCheck(journal, name)]);
-    return { losses, findings: (check?.findings ?? []).filter(({ subject }) => backupSubjects.includes(subject)) };
+    return { losses, findings: check?.findings ?? [] };
   });
   return valueOrUndefined(await session.withTimeout(region, read));
 };

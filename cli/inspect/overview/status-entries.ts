@@ -69,26 +69,20 @@ const findApprovalDeadline = ({ regions, readAt: now }: Status, step: Step): num
 };
 
 export const buildCacheStatusEntry = (cacheState: CacheState, options: PrintOptions): StatusEntry => {
-  const { name, sourceDatastore, regions, services, now } = cacheState;
+  const { name, regions, services, now } = cacheState;
   const report = buildCacheReport(cacheState, options);
   const { condition } = recommendCacheAction(cacheState, options.flags);
   const outage = findCacheOutage(cacheState);
-  const clientCells =
-    sourceDatastore === undefined
-      ? {
-          WRITES:
-            !outage && hasOngoingWrites(cacheState)
-              ? danger('AT RISK')
-              : formatWritesCell(report.headline, { outage, now: now.getTime() }),
-          REGION: findActiveRegionName(regions) ?? warning('unknown'),
-        }
-      : { WRITES: `see ${sourceDatastore}` };
   return {
     ...report,
     name,
     kind: 'backed-up cache',
     cells: {
-      ...clientCells,
+      WRITES:
+        !outage && hasOngoingWrites(cacheState)
+          ? danger('AT RISK')
+          : formatWritesCell(report.headline, { outage, now: now.getTime() }),
+      REGION: findActiveRegionName(regions) ?? warning('unknown'),
       FALLBACK: formatBackupCell(cacheState),
       SERVICES: formatServicesCell(services, hasStrandedIncident(cacheState)),
     },

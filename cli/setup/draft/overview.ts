@@ -87,7 +87,7 @@ const formatCostLines = ({ found, planned }: Selection): readonly Line[] => {
   return [
     '',
     `Total: about US$ ${formatUsd(estimateMonthlyUsd(datastores, caches))} per month at us-east-1 prices, including US$ ${formatUsd(firstCost - additionalCost)} for shared resources.`,
-    `Not included: ${caches > 0 ? `${storage}, restored clusters` : `${storage}, your caches and secrets`}. See docs/measurements.md#cost`,
+    `Not included: ${caches > 0 ? `${storage}, restored clusters` : `${storage}, restore tests, your caches and secrets`}. See docs/measurements.md#cost`,
   ];
 };
 
