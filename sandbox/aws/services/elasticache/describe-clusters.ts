@@ -46,6 +46,7 @@ export const toReplicationGroup = (state: AccountState, cluster: ClusterSpec): R
     ClusterMode: cluster.clusterEnabled ? 'enabled' : 'disabled',
     ...(cluster.isCompatible && { ClusterEnabled: true, ClusterMode: 'compatible' }),
     CacheNodeType: cluster.nodeType ?? 'cache.r7g.large',
+    ...(cluster.nodeType?.startsWith('cache.r6gd.') && { DataTiering: 'enabled' }),
     Engine: cluster.engine ?? 'valkey',
     AuthTokenEnabled: cluster.authToken ?? false,
     TransitEncryptionEnabled: cluster.tls ?? false,
