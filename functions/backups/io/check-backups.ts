@@ -5,7 +5,7 @@ import { isLoadOnly } from '../../contract/default-backups.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import { metrics } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import type { BackupInventory } from '../../contract/restore-checks.ts';
+import type { BackupInventory, RestoreCheck } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { attempt, isDenial, valueOrUndefined } from '../../shared/call-result.ts';
 import { hourMs } from '../../shared/time.ts';
@@ -20,8 +20,7 @@ interface BackupsCheckInput {
   readonly name: string;
   readonly cache: BackedUpCache;
   readonly parameter: PublishedEndpoint | undefined;
-  /** The `inventory` from the last check. */
-  readonly previous: BackupInventory | undefined;
+  readonly lastCheck: Pick<RestoreCheck, 'inventory'> | undefined;
 }
 
 /** Has only `findings` if access to the buckets was denied, or no backup can be expected. */
@@ -44,7 +43,7 @@ const noBackupHours = 8760;
 export const checkBackups = async (
   ports: Pick<BackupPorts, 'clock' | 'journal' | 'meter' | 'objects' | 'topology'>,
   settings: Settings,
-  { name, cache, parameter, previous }: BackupsCheckInput,
+  { name, cache, parameter, lastCheck }: BackupsCheckInput,
 ): Promise<BackupsCheck> => {
   const result = await attempt(() => readBackups(ports, settings, name));
   if (result.outcome !== 'answered') {
@@ -52,13 +51,13 @@ export const checkBackups = async (
     if (!isDenial(result.code)) throw new Error(`${name}: ${detail}`);
     return { findings: [buildDenialFinding('buckets', detail)] };
   }
-  const entry = getBackedUpEntry(settings, name);
-  const isNew = !result.value.some(({ manifest }) => manifest) && !previous?.backups.length;
-  const explanation =
-    entry.kind === 'copy' && isLoadOnly(cache) && isNew
-      ? await explainMissingBackups(ports, settings, entry)
-      : undefined;
-  if (explanation) return { findings: explanation };
+  const [entry, previous] = [getBackedUpEntry(settings, name), lastCheck?.inventory];
+  const hasHadBackup = result.value.some(({ manifest }) => manifest) || Boolean(previous?.backups.length);
+  if (entry.kind === 'copy' && isLoadOnly(cache) && !hasHadBackup) {
+    const findings = await explainMissingBackups(ports, settings, entry);
+    // The first check runs during the deployment, before its reasons are known. One data point can fire the alarm.
+    if (findings || !lastCheck) return { findings: findings ?? [] };
+  }
 
   const { config: deployment, region } = settings;
   const [backups, now] = [markAbandonedClusterBackups(result.value, parameter), ports.clock.now()];

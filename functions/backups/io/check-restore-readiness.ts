@@ -179,7 +179,7 @@ const runHourlyCheck = async (
   if (!isMeasuredInRegion(cache, region)) return { findings: [] };
   const seenAt = ports.clock.now().toISOString();
   const [{ backups, manifest, ...backupsCheck }, cluster, tests] = await Promise.all([
-    checkBackups(ports, settings, { name, cache, parameter, previous: previous?.inventory }),
+    checkBackups(ports, settings, { name, cache, parameter, lastCheck: previous }),
     inUse && readCurrentCluster(ports, inUse),
     attempt(() => readLastTests(ports.journal, name)).then(valueOrUndefined),
   ]);
