@@ -42,3 +42,21 @@ test('with both IDs taken, --fresh says how to free the original, and compares t
     await gdf(offered(preview, 'To start the deletion'));
     expect(await gdf(fresh)).toMatchObject(saying(0, /^(?!.*import).*has kept its host/s));
   }));
+
+test('an unencrypted cache is encrypted while it is away, and not when it has its original ID again', () =>
+  told({ shape: 'spares', dns: 'none' }, async (stage, gdf) => {
+    shortenDelays(stage);
+    const original = { region: home, id: 'catalog-use1' };
+    stage.elasticache.changeReplicationGroup(original, { isUnencrypted: true });
+    await backUpAll(stage, gdf);
+    expect(await gdf(`gdf move --region ${away} --keep-writing`)).toMatchObject({ status: 0 });
+    expect(await gdf('gdf cleanup catalog-use1')).toMatchObject({ status: 0 });
+    expect(await gdf(`gdf move --region ${home} --keep-writing`)).toMatchObject({ status: 0 });
+    const requests = stage.history.entries.flatMap(({ name, detail }) =>
+      name === 'elasticache:CreateReplicationGroup' ? [detail?.input] : [],
+    );
+    expect(requests).toMatchObject([
+      { ReplicationGroupId: 'catalog-usw2', AtRestEncryptionEnabled: true },
+      { ReplicationGroupId: original.id, AtRestEncryptionEnabled: false },
+    ]);
+  }));

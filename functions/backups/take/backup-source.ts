@@ -77,6 +77,6 @@ export const hasCurrentData = ({ role, isPublished, shards, now }: Member): bool
   return shards.length > 0 && shards.every(hasRecentHeartbeat);
 };
 
-/** https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/data-tiering.html */
+/** https://docs.aws.amazon.com/AmazonElastiCache/latest/red-ug/backups-exporting.html */
 export const describeDataTiering = (id: string): string =>
   `${id} uses data tiering, so ElastiCache cannot export its backups`;

@@ -32,6 +32,7 @@ export const parseCreateRequest = (input: CreateReplicationGroupMessage): Omit<N
     nodeType: input.CacheNodeType ?? 'cache.r7g.large',
     tls: input.TransitEncryptionEnabled ?? false,
     ...(isTlsOptional && { isTlsOptional }),
+    ...(input.AtRestEncryptionEnabled === false && { isUnencrypted: true }),
     authToken: password !== undefined,
     automaticFailover: input.AutomaticFailoverEnabled ? 'enabled' : 'disabled',
     ...(password !== undefined && { password }),

@@ -51,7 +51,7 @@ export const toReplicationGroup = (state: AccountState, cluster: ClusterSpec): R
     AuthTokenEnabled: cluster.authToken ?? false,
     TransitEncryptionEnabled: cluster.tls ?? false,
     ...(cluster.tls && { TransitEncryptionMode: cluster.isTlsOptional ? 'preferred' : 'required' }),
-    AtRestEncryptionEnabled: true,
+    AtRestEncryptionEnabled: !cluster.isUnencrypted,
     ...(cluster.durability && { Durability: cluster.durability, EffectiveDurability: cluster.durability }),
     ...(cluster.userGroups && { UserGroupIds: [...cluster.userGroups] }),
     ...(cluster.logs && { LogDeliveryConfigurations: [...cluster.logs] }),

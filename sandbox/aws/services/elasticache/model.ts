@@ -51,6 +51,8 @@ export interface ClusterSpec extends ClusterNaming {
   readonly authToken?: boolean;
   /** With `tls`, whether the cluster also accepts unencrypted connections. */
   readonly isTlsOptional?: boolean;
+  /** Has no encryption at rest. */
+  readonly isUnencrypted?: boolean;
   /** The ARN of the customer managed key for encryption at rest. */
   readonly kmsKey?: string;
   readonly automaticFailover?: 'enabled' | 'disabled';
