@@ -107,10 +107,10 @@ export const routineActs: readonly Act[] = [
       see.serves(region) ? elasticache.addShard(caches.clusterIn(region)) : undefined,
     ),
   ),
+  routine(2, 'backup', 'people back the cache up', typed('backup')),
+  routine(1, 'backup-all', 'people back up all caches', (_, __, { gdf }) => void gdf('gdf backup --all')),
   ...only(
     isCache,
-    routine(2, 'backup', 'people back the cache up', typed('backup')),
-    routine(1, 'backup-all', 'people back up all caches', (_, __, { gdf }) => void gdf('gdf backup --all')),
     routine(1, 'backup-in-region', 'a backup is started in @', typed('backup', '--region @')),
     routine(1, 'restore-test', 'people test a restore', typed('restore', '--test')),
     person(
