@@ -3,13 +3,13 @@ import { command, createDryRunOption, createIgnoredYesOption } from '../config/o
 export const backup = command('backup', {
   summary: 'take an on-demand backup of one or more caches',
   description:
-    'Starts a backup of a cache that is listed under `backups` in the configuration, and shows its progress until it finishes.\n\nWith several names or --all, gdf backs up the caches in parallel and shows one table. A failure does not stop the other backups.',
+    'Starts a backup of a datastore, or of a cache under `backups` in the configuration, and shows its progress until it finishes.\n\nWith several names or --all, gdf backs up the caches in parallel and shows one table. A failure does not stop the other backups.',
   failsIf: 'a backup does not complete',
   task: 'backups.md#back-up-now',
   examples: ['gdf backup catalog', 'gdf backup --all', 'gdf backup catalog --region us-east-1 --accept'],
 })
   .argument('[caches...]', 'optional if there is only one')
-  .option('--all', 'all caches under `backups`')
+  .option('--all', 'every datastore and cache that is backed up')
   .option('--region <region>', 'for one cache: the Region that takes the backup (default: the Region that clients use)')
   .option(
     '--accept',

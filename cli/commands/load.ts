@@ -15,7 +15,7 @@ export const load = command('load', {
     'gdf load --file dump.rdb --to redis://localhost:6379',
   ],
 })
-  .argument('[cache]', 'optional if there is only one')
+  .argument('[cache]', 'a datastore or backed-up cache; optional if there is only one')
   .option('--backup <name>', 'the backup to load (default: the last good one)')
   .addOption(new Option('--file <paths...>', 'load local RDB files instead of a backup').conflicts('backup'))
   .option('--match <pattern>', 'load only the keys that match, as for SCAN; can be repeated', collect)

@@ -1,10 +1,11 @@
+import { getBackedUpCache } from '../../functions/backups/cache-entry.ts';
+import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
 import {
   type BackupEntry,
   findDatastoreBackup,
-  findDefaultBackupOwner,
+  getDisplayName,
   listBackupEntries,
-  listDatastoresWithDefaultBackup,
 } from '../../functions/contract/default-backups.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { gdf } from '../output/programs.ts';
@@ -24,9 +25,11 @@ export const selectDatastores = (config: Config, name: string | undefined): read
  * there is no match.
  */
 export const resolveDatastoreOrCache = (
-  { datastores, backups = {} }: Config,
-  name: string | undefined,
+  config: Config,
+  givenName: string | undefined,
 ): { readonly name: string; readonly regions: readonly Region[] } => {
+  const { datastores, backups = {} } = config;
+  const name = givenName && getDisplayName(config, givenName);
   const knownNames = [...Object.keys(datastores), ...Object.keys(backups)];
   const candidateName = name ?? (knownNames.length === 1 ? knownNames[0] : undefined);
   const selectedName =
@@ -59,49 +62,55 @@ export const resolveDatastore = (
 };
 
 /**
- * Resolves an entry under `backups` by name. The name is optional if there is only one. Throws `UsageError` if it is
- * unknown or ambiguous.
+ * Resolves an entry under `backups` by its name or its datastore's. The name is optional if there is only one. Throws
+ * `UsageError` if it is unknown or ambiguous.
  */
 export const resolveCache = (config: Config, requestedName: string | undefined): BackupEntry => {
   const entries = Object.entries(config.backups ?? {});
-  const datastore = findDefaultBackupOwner(config, requestedName ?? '') ?? requestedName;
-  const loadOnly = listDatastoresWithDefaultBackup(config).map(([name]) => name);
-  if (datastore === undefined ? entries.length === 0 && loadOnly.length > 0 : loadOnly.includes(datastore))
-    throw new UsageError(
-      `${datastore ?? loadOnly[0]} is a datastore, whose backups are loaded into the running cache: ${gdf} load ${datastore ?? loadOnly[0]}`,
-    );
-  if (requestedName !== undefined && entries.length > 0 && Object.hasOwn(config.datastores, requestedName))
-    throw new UsageError(
-      `${requestedName} is a datastore, not a backed-up cache: choose from ${entries.map(([name]) => name).join(', ')}`,
-    );
-  return chooseEntry(entries, requestedName);
+  const name = requestedName && getDisplayName(config, requestedName);
+  const written = entries.find(([, cache]) => name !== undefined && findBackedUpDatastore(config, cache) === name);
+  if (written) return written;
+  const datastores = Object.keys(config.datastores);
+  if (name === undefined ? entries.length === 0 && datastores.length > 0 : datastores.includes(name))
+    throw explainDatastore(config, name ?? datastores[0] ?? '');
+  const chosen = chooseName(Object.keys(config.backups ?? {}), name);
+  return [chosen, getBackedUpCache(config, chosen)];
 };
+
+const explainDatastore = (config: Config, name: string): UsageError =>
+  new UsageError(
+    [
+      `${name} is a datastore, which is not restored. In an outage, run: ${gdf} status`,
+      ...(findDatastoreBackup(config, name)
+        ? [
+            `To check its backup, or if keys are missing: ${gdf} load ${name} --dry-run`,
+            'A restore test needs an entry under `backups` (docs/backup-reference.md)',
+          ]
+        : []),
+    ].join('. '),
+  );
 
 /** Like `resolveCache`, for a command that takes, lists or loads backups. A datastore's name stands for its backups. */
 export const resolveBackups = (config: Config, requestedName: string | undefined): BackupEntry => {
-  if (requestedName === undefined || !Object.hasOwn(config.datastores, requestedName)) {
-    const entries = listBackupEntries(config);
-    const exact = entries.find(([name]) => name === requestedName);
-    if (exact) return exact;
-    const [name] = chooseEntry(
-      entries.map(([entry, cache]) => [findDefaultBackupOwner(config, entry) ?? entry, cache]),
-      requestedName,
-    );
-    return resolveBackups(config, name);
-  }
-  const entry = findDatastoreBackup(config, requestedName);
+  const entries = listBackupEntries(config);
+  const exact = entries.find(([name]) => name === requestedName);
+  if (exact) return exact;
+  const names =
+    entries.length === 0 ? Object.keys(config.datastores) : entries.map(([name]) => getDisplayName(config, name));
+  const name = Object.hasOwn(config.datastores, requestedName ?? '')
+    ? String(requestedName)
+    : chooseName(names, requestedName);
+  const entry = findDatastoreBackup(config, name) ?? entries.find(([other]) => other === name);
   if (entry) return entry;
-  throw new UsageError(`${requestedName} is not backed up: remove datastores.${requestedName}.backup and deploy`);
+  throw new UsageError(`${name} is not backed up: remove backup: false from datastores.${name}, and deploy`);
 };
 
-const chooseEntry = (entries: readonly BackupEntry[], requestedName: string | undefined): BackupEntry => {
-  const names = entries.map(([name]) => name);
-  const [firstEntry] = entries;
-  if (!firstEntry)
+const chooseName = (names: readonly string[], requestedName: string | undefined): string => {
+  const [first] = names;
+  if (first === undefined)
     throw new UsageError('no caches are backed up: add one to `backups` in the configuration and deploy');
   if (requestedName === undefined && names.length > 1) throw new UsageError(`specify a cache: ${names.join(', ')}`);
-  const name = requireOneOf('backed-up cache', requestedName ?? firstEntry[0], names);
-  return entries.find(([cacheName]) => cacheName === name) ?? firstEntry;
+  return requireOneOf('backed-up cache', requestedName ?? first, names);
 };
 
 /**
@@ -126,7 +135,7 @@ const restorable: Scope = { listNames: ({ backups = {} }) => Object.keys(backups
 
 /** Includes the datastores' default backups. */
 export const allBackups: Scope = {
-  listNames: (config) => listBackupEntries(config).map(([name]) => findDefaultBackupOwner(config, name) ?? name),
+  listNames: (config) => listBackupEntries(config).map(([name]) => getDisplayName(config, name)),
   resolve: resolveBackups,
 };
 

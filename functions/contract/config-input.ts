@@ -170,7 +170,7 @@ type DatastoreInput = {
   ecsServices?: Record<string, EcsServiceInput[]> | undefined;
   /**
    * Adjusts the datastore's backups, which are taken daily and after each promotion. `false` turns them off. A flush
-   * or an empty restart then leaves no copy of the keys. An entry under `backups` for its cluster replaces this setting.
+   * or an empty restart then leaves no copy of the keys. Omit this if an entry under `backups` has its cluster.
    */
   backup?: false | DatastoreBackupInput | undefined;
 };

@@ -33,8 +33,11 @@ export const findDatastoreBackup = (config: Caches, datastore: string): BackupEn
   listBackupEntries(config).find(([, cache]) => findBackedUpDatastore(config, cache) === datastore);
 
 /** Finds the datastore whose default entry has this name. */
-export const findDefaultBackupOwner = (config: Caches, name: string): string | undefined =>
+const findDefaultBackupOwner = (config: Caches, name: string): string | undefined =>
   listDatastoresWithDefaultBackup(config).find(([datastore]) => getDefaultBackupName(datastore) === name)?.[0];
+
+/** Returns the name in the user's configuration: the datastore's for a default entry, and otherwise the name itself. */
+export const getDisplayName = (config: Caches, name: string): string => findDefaultBackupOwner(config, name) ?? name;
 
 /** Returns the place in the configuration that has an entry's `every`, `at`, `keep` and `flushedOnPurpose`. */
 export const getScheduleSettingsPath = (config: Caches, name: string): string => {

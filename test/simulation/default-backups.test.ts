@@ -30,6 +30,8 @@ test('a flush opens one incident, and gdf offers the last good backup until the 
       expect(await gdf('gdf status')).toMatchObject(
         saying(0, /Keys were lost.*gdf load sessions --backup sessions-backup-/s),
       );
+      expect(JSON.parse((await gdf('gdf status --json')).result)).toMatchObject([{ openLoss: { isFlush: true } }]);
+      expect((await gdf('gdf ready')).text).toMatch(/Keys were lost/);
       expect(await gdf('gdf backup sessions --accept')).toMatchObject({ status: 0 });
       await stage.advance(6 * minuteMs);
     });
@@ -90,7 +92,11 @@ test('an empty primary that refuses every command is paged by its secondary, onc
 test('gdf refuses to restore default backups, and names gdf load', () =>
   told(setting, async (_, gdf) => {
     for (const line of ['restore sessions', 'restore sessions-backup --test', 'restore --all --test'])
-      expect(await gdf(`gdf ${line}`)).toMatchObject(saying(2, /sessions is a datastore.*gdf load sessions/s));
+      expect(await gdf(`gdf ${line}`)).toMatchObject(
+        saying(2, /sessions is a datastore.*gdf status.*gdf load sessions --dry-run/s),
+      );
+    expect(await gdf('gdf cleanup')).toMatchObject(saying(0, /no unused clusters/));
+    expect(await gdf('gdf history sessions-backup')).toMatchObject({ status: 0 });
   }));
 
 test('a datastore with data tiering gets one email, and no snapshot or incident', () =>

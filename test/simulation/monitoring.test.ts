@@ -1,7 +1,7 @@
 import { CloudWatchClient, PutMetricAlarmCommand, PutMetricDataCommand } from '@aws-sdk/client-cloudwatch';
 import { expect, test } from '@jest/globals';
 import { App, Stack } from 'aws-cdk-lib';
-import { findDefaultBackupOwner } from '../../functions/contract/default-backups.ts';
+import { getDisplayName } from '../../functions/contract/default-backups.ts';
 import { names } from '../../functions/contract/names.ts';
 import { type CacheMetricName, FailoverCache } from '../../infra/index.ts';
 import { codeUnder, pageOf, rowsUnder } from '../docs/markdown.ts';
@@ -41,7 +41,7 @@ const expectConstructToMatch = ({ history, config }: Stage): void => {
   for (const [index, { region, _aws, ...values }] of lines.entries()) {
     const cache = new FailoverCache(stack, `Cache${index}`, {
       config: { ...config, name: 'staging' },
-      name: findDefaultBackupOwner(config, values.Datastore) ?? values.Datastore,
+      name: getDisplayName(config, values.Datastore),
       region,
     });
     const {

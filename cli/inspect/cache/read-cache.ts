@@ -31,7 +31,7 @@ import {
 } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Config } from '../../../functions/contract/config.ts';
-import { findDefaultBackupOwner } from '../../../functions/contract/default-backups.ts';
+import { getDisplayName } from '../../../functions/contract/default-backups.ts';
 import { type Deployment, deploymentNames } from '../../../functions/contract/deployment.ts';
 import type { ActiveAlert, Outage } from '../../../functions/contract/journal.ts';
 import { getKindTraits } from '../../../functions/contract/kinds.ts';
@@ -147,7 +147,7 @@ export const selectDatastoresAndCaches = (
   givenName: string | undefined,
 ): { readonly datastores: readonly NamedDatastore[]; readonly caches: readonly [string, BackedUpCache][] } => {
   // Alarms and pages name a datastore's default backups.
-  const requestedName = givenName && (findDefaultBackupOwner(config, givenName) ?? givenName);
+  const requestedName = givenName && getDisplayName(config, givenName);
   const caches = Object.entries(config.backups ?? {});
   if (caches.length === 0) return { datastores: selectDatastores(config, requestedName), caches };
   const name = requestedName && resolveDatastoreOrCache(config, requestedName).name;

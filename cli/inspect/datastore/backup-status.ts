@@ -2,6 +2,7 @@ import { formatRestoreFinding } from '../../../functions/backups/checks/findings
 import { describeRollbackBackup } from '../../../functions/backups/situation/key-loss.ts';
 import { type Advice, advice } from '../../../functions/contract/advice.ts';
 import { parseIntervalMs } from '../../../functions/contract/backups.ts';
+import type { KeyLoss } from '../../../functions/contract/lineage.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { formatLoadOffer } from '../../../functions/paging/pages/lines.ts';
 import { isBlocking } from '../../../functions/problems/problem.ts';
@@ -26,15 +27,14 @@ export const listBackupSteps = (status: BackupStatus): readonly NextStep[] => {
   if (!backups) return [];
   const { loss, lastGood } = backups;
   if (!loss) return listUpkeepSteps(name, { backups, now: readAt });
-  const accept = advice`If the data in the cache is correct, accept it: ${gdfCommand('backup', name, { accept: true })}`;
-  const describe = (when: string): string => `Keys were lost${when}, so new backups are suspect.`;
+  const accept = advice`Once the keys are loaded, or if the data in the cache is correct, accept it: ${gdfCommand('backup', name, { accept: true })}`;
   const backup = lastGood ? describeRollbackBackup(lastGood, new Date(readAt)) : 'No good backup was found.';
   return [
     {
       action: 'decide',
       severity: 'loss',
-      text: `${describe(` (detected at ${formatDateTime(loss.at)})`)} ${backup}`,
-      summary: describe(''),
+      text: `${describeLoss(loss)} ${backup}`,
+      summary: describeLoss(),
       command: lastGood ? formatLoadOffer(name, { backup: lastGood.backup }) : accept,
       alternatives: lastGood ? [accept] : [],
     },
@@ -56,6 +56,11 @@ const listUpkeepSteps = (
   const stale = backups.lastGood && backups.unread.length === 0 && describeMissingBackup(backups, now);
   return stale ? [{ action: 'back up', severity: 'reminder', text: `${stale}.`, command: offerBackup(name) }] : [];
 };
+
+const keyLossReason = 'KeysLost';
+
+const describeLoss = (loss?: KeyLoss): string =>
+  `Keys were lost${loss ? ` (detected at ${formatDateTime(loss.at)})` : ''}, so new backups are suspect.`;
 
 const offerBackup = (name: string): Advice => advice`To back it up now: ${gdfCommand('backup', name)}`;
 
@@ -91,7 +96,11 @@ export const listBackupReadiness = ({ name, backups, readAt }: BackupStatus): re
   const missing = stored.some(({ reason }) => reason === 'CannotBackUp')
     ? undefined
     : describeMissingBackup(backups, readAt);
-  const findings = [...(missing ? [{ reason: 'NoBackup', detail: `${missing}.`, isBlocking: true }] : []), ...stored];
+  const findings = [
+    ...(missing ? [{ reason: 'NoBackup', detail: `${missing}.`, isBlocking: true }] : []),
+    ...(backups.loss ? [{ reason: keyLossReason, detail: describeLoss(backups.loss), isBlocking: false }] : []),
+    ...stored,
+  ];
   const isReady = backups.lastGood !== undefined && !findings.some((finding) => finding.isBlocking);
   const region = backups.lastGood?.region ?? backups.cache.home;
   const checkedAt = new Date(readAt).toISOString();
@@ -117,18 +126,16 @@ export const listBackupRows = (status: BackupStatus): readonly (Row & Pick<LastC
     findings: findings.map(({ reason, detail, isBlocking: blocks }) => ({
       text: detail,
       isBlocking: blocks,
-      // A new backup would be suspect until somebody has decided about the lost keys.
-      hints:
-        reason !== 'NoBackup'
-          ? []
-          : [
-              status.backups?.loss
-                ? advice`To decide about the lost keys: ${gdfCommand('status', status.name)}`
-                : offerBackup(status.name),
-            ],
-      section: reason,
+      hints: listHints(reason, status),
+      section: reason === keyLossReason ? 'An emptied cache' : reason,
     })),
   }));
+
+/** A new backup would be suspect until somebody has decided about the lost keys. */
+const listHints = (reason: string, { name, backups }: BackupStatus): readonly Advice[] => {
+  if (reason === keyLossReason) return [advice`For the next step: ${gdfCommand('status', name)}`];
+  return reason === 'NoBackup' && !backups?.loss ? [offerBackup(name)] : [];
+};
 
 export const summariseBackupReadiness = (results: readonly BackupReadiness[]): readonly Conclusion[] => {
   const names = results.flatMap(({ datastore, isReady }) => (isReady ? [] : datastore));

@@ -49,6 +49,7 @@ export const formatDatastoreStatus = (status: Status, options: PrintOptions): re
     ...buildSwitchRows(status),
     ['last change', describeLastChange(status)],
     ...(status.backups ? [['last good backup', formatLastBackupCell(status.backups, status.readAt)]] : []),
+    ...(status.datastore.backup === false ? [['backups', 'off']] : []),
     ...buildCooldownRow(status),
     ...buildInProgressRows(status),
     ...buildProblemRows(status, options),

@@ -106,6 +106,7 @@ const toStatusJson = (status: Status) => {
       backup: status.backups.lastGood.backup,
       dataFrom: status.backups.lastGood.dataFrom,
     },
+    openLoss: status.backups?.loss,
     problems: listOpenProblems(status).map(({ section: _, severity: __, ...problem }) => problem),
   };
 };

@@ -1,4 +1,5 @@
 import { BackupReport } from '../../../functions/contract/backup-run.ts';
+import { getDisplayName } from '../../../functions/contract/default-backups.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { toSentence } from '../../../functions/shared/sentence.ts';
 import { pluralise } from '../../../report/format.ts';
@@ -60,7 +61,10 @@ export const backUpBatch = async (options: BatchOptions): Promise<number> => {
   );
   if (options.dryRun) {
     if (isJson) terminal.printData(plans.map(({ cache, region }) => ({ region, request: { cache } })));
-    else terminal.print(...plans.map(({ cache, region }) => `Would back up ${cache} in ${region}.`));
+    else
+      terminal.print(
+        ...plans.map(({ cache, region }) => `Would back up ${getDisplayName(session.config, cache)} in ${region}.`),
+      );
     return 0;
   }
   const results = await runBackups(session, plans);

@@ -6,6 +6,7 @@ import { withFailureAdvice } from '../../../functions/backups/take/failure-advic
 import { findBackedUpDatastore } from '../../../functions/contract/backup-clusters.ts';
 import { BackupReport, BackupState, Progress } from '../../../functions/contract/backup-run.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
+import { getDisplayName } from '../../../functions/contract/default-backups.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { Region } from '../../../functions/contract/region.ts';
@@ -67,7 +68,10 @@ export const backUpCache = async (
     terminal.printMessage({ text: `Backups of ${cache} are currently taken only in ${backupRegion}.`, style: 'warn' });
   if (options.dryRun) {
     if (session.output === 'json') terminal.printData({ region, request });
-    else terminal.print(`Would back up ${cache} in ${region}${options.accept ? ' and accept its size' : ''}.`);
+    else
+      terminal.print(
+        `Would back up ${getDisplayName(session.config, cache)} in ${region}${options.accept ? ' and accept its size' : ''}.`,
+      );
     return 0;
   }
   const finishedRun = await runBackup(session, { workflow: backupWorkflow, region, request }, terminal.printMessage);

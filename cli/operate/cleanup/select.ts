@@ -2,7 +2,6 @@ import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import { type Cluster, findBackedUpDatastore, listCacheClusters } from '../../../functions/contract/backup-clusters.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { formatQualifiedId } from '../../../functions/paging/pages/cluster-commands.ts';
-import { resolveCache } from '../../config/datastores.ts';
 import { findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
 import { gdf } from '../../output/programs.ts';
 import { requireOneOf } from '../../output/require-one-of.ts';
@@ -19,12 +18,12 @@ export const selectClusters = (config: Config, names: readonly string[], flags =
     cache,
     clusters: listCacheClusters(cache),
   }));
-  // Explains that nothing is backed up, or that the name is a datastore's.
-  if (caches.length === 0) resolveCache(config, undefined);
   const ids = caches.flatMap(({ clusters }) => clusters);
   const choices = [...new Set([...caches.map(({ name }) => name), ...ids.map(({ id }) => id)])];
   for (const name of names) {
-    if (Object.hasOwn(config.datastores, name) && !choices.includes(name)) resolveCache(config, name);
+    if (Object.hasOwn(config.datastores, name) && !choices.includes(name))
+      throw new UsageError(`${name} is a datastore, and gdf never deletes its clusters`);
+    if (caches.length === 0) throw new UsageError(`${name}: only a cache under \`backups\` has clusters to delete`);
     requireOneOf('cache or cluster', name, name.includes('@') ? ids.map(formatQualifiedId) : choices);
   }
   return caches.flatMap((selection) => {

@@ -86,7 +86,7 @@ export const findCache = async (
   // Serverless caches share a parent domain, so a wildcard certificate would not tell them apart.
   const isVerified = !tunnel || (tls && !isServerlessHost(address.host));
   return {
-    name,
+    name: live.name,
     description: `${cluster.id} in ${cluster.region}, ${tunnel ? 'through' : 'at'} ${formatAddress(endpoint)}`,
     endpoint,
     cache: { region: cluster.region, flags: session.flags, isVerified, assertInUse },

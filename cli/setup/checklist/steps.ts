@@ -1,3 +1,4 @@
+import { getDisplayName, listBackupEntries } from '../../../functions/contract/default-backups.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { hasDatastores, listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
@@ -154,7 +155,7 @@ const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => 
       instruction: offerCode(config, {
         withModule: 'those roles already have the Deny statements',
         withConstruct: 'those roles already have the Deny statements',
-        otherwise: `attach this policy to your engineers' roles${hasBackups(config) ? '. Omit NoBackups for those who may restore without gdf. To forbid restores, add NoRestores from SECURITY.md' : ''}:`,
+        otherwise: `attach this policy to your engineers' roles${listBackupEntries(config).length > 0 ? '. Omit NoBackups for those who may run gdf load, or restore without gdf' : ''}${hasBackups(config) ? '. To forbid restores, add NoRestores from SECURITY.md' : ''}:`,
       }),
       text: formatPolicy(listEngineerStatements(config)),
     },
@@ -193,14 +194,14 @@ const listRehearsalActions = ({ config, flags }: Context): readonly Action[] => 
         instruction: 'After the first backups, test the restores. AWS charges for each test cluster:',
         text: `${gdf} restore --all --test${flags}`,
       },
-      {
-        instruction:
-          'Check that you could load lost keys. This writes nothing, but needs a network path to the cache and more than the operator policy. See docs/load.md#what-you-need:',
-        text: Object.keys(config.backups ?? {})
-          .map((name) => `${gdf} load ${name} --dry-run${flags}`)
-          .join('\n'),
-      },
     ),
+    ...onlyIf(listBackupEntries(config).length > 0, {
+      instruction:
+        'Check that you could load lost keys. This writes nothing, but needs a network path to the cache and more than the operator policy. See docs/load.md#what-you-need:',
+      text: listBackupEntries(config)
+        .map(([name]) => `${gdf} load ${getDisplayName(config, name)} --dry-run${flags}`)
+        .join('\n'),
+    }),
     ...onlyIf(
       datastores.length > 0,
       { instruction: 'Run the trial against a test datastore: see docs/trial.md' },

@@ -1,7 +1,7 @@
 import { advice } from '../../contract/advice.ts';
 import type { BackupReport, WrittenManifest } from '../../contract/backup-run.ts';
 import type { Config } from '../../contract/config.ts';
-import { findDefaultBackupOwner, getScheduleSettingsPath } from '../../contract/default-backups.ts';
+import { getDisplayName, getScheduleSettingsPath } from '../../contract/default-backups.ts';
 import { names } from '../../contract/names.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
@@ -21,8 +21,7 @@ export const buildBackupPage = (
   },
 ): Page => {
   const { region, outcome, reason, backup } = report;
-  // Users know a default entry by its datastore's name.
-  const cache = findDefaultBackupOwner(config, report.cache) ?? report.cache;
+  const cache = getDisplayName(config, report.cache);
   const isSuspect = outcome === 'doubtful';
   return {
     kind: 'backup',

@@ -58,6 +58,7 @@ export interface ElastiCache {
       | 'engine'
       | 'engineVersion'
       | 'isCompatible'
+      | 'isUnencrypted'
       | 'logs'
       | 'nodeType'
       | 'parameters'
