@@ -37,7 +37,8 @@ const Input = z.object({ source: z.string().optional() });
  * this Region could host a restore. Every hour, and when invoked manually, it also checks the prerequisites of a
  * configured restore, and then publishes and returns the age in hours of the data in the latest complete backup.
  * Each pass also resolves the incidents of failed runs whose cause has ended, and pages what remains after a recovery.
- * It starts a datastore's backup after a promotion. In a Region without datastores, it forwards the `checks-stopped` alarms.
+ * It starts a datastore's backup after a promotion. In a Region without datastores, it forwards the `checks-stopped`
+ * alarms.
  */
 export const measureBackups = (ports: RestoreReadinessPorts & ForwarderPorts, settings: Settings) => {
   const forwardAlarm = createAlarmForwarder(ports, settings);

@@ -169,13 +169,15 @@ test("every command has the user's profile, and gdf accepts its own", async () =
     await parseOnly(line.replace('script/', ''));
 });
 
-test('a load is rehearsed for each cache that has backups, and for no other', () => {
+test('a load is rehearsed for each cache and datastore that has backups, and for no other', () => {
   const listLoads = (config: Config) =>
     textsOf(config)
       .join('\n')
       .match(/(?<=gdf load )\S+(?= --dry-run --profile prod)/g);
-  expect(listLoads(seven)).toEqual(Object.keys(seven.backups ?? {}));
-  expect(listLoads(configOf('default'))).toBeNull();
+  expect(listLoads(seven)).toEqual(Object.keys({ ...seven.backups, ...seven.datastores }));
+  const config = configOf('default');
+  const datastores = { sessions: { ...Object(config.datastores.sessions), backup: false } };
+  expect(listLoads({ ...config, datastores })).toBeNull();
 });
 
 test('gdf checklist needs no credentials, and prints no commands for a real account with --sandbox', async () => {

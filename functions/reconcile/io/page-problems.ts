@@ -63,8 +63,8 @@ export const pageProblems = async (
 
 /**
  * Pages once when the primary has lost its keys, even after an outage, because the end-of-outage page does not open an
- * incident. The other Regions replicate the loss and leave the page to the primary Region, unless it stays down. Every Region records the
- * loss for the datastore's backups. Returns when a loss was last handled.
+ * incident. The other Regions replicate the loss and leave the page to the primary Region, unless it stays down.
+ * Every Region records the loss for the datastore's backups. Returns when a loss was last handled.
  */
 export const pageKeyLoss = async (
   ports: ReconcilePorts,
