@@ -72,8 +72,8 @@ export const formatFallbackCell = (status: Status): Piece => {
   const standby = formatStandbyCell(status);
   if (!status.backups) return standby;
   const { lastGood, unread } = status.backups;
-  // A problem with the standby comes first, and the table has no room for both.
-  if (typeof standby !== 'string') return standby;
+  // An outage or a problem with the standby comes first, and the table has no room for both.
+  if (typeof standby !== 'string' || status.availability.state !== 'served') return standby;
   if (lastGood) return `${standby}; backup, ${formatDuration(status.readAt - Date.parse(lastGood.dataFrom))}`;
   return unread.length > 0 ? standby : warning(`${standby}; no backup`);
 };
