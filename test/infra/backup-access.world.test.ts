@@ -28,6 +28,16 @@ test.each([
   },
 );
 
+test("the Deny covers a backup's earlier versions, because the buckets keep deleted files", () => {
+  const stacks = synthesise(namesWithCapitals);
+  for (const name of [`failover-${region}`, `failover-copies-${region}`]) {
+    const [policy] = stackOf(stacks, name).ofType('AWS::S3::BucketPolicy');
+    expect(Object(policy?.Properties.PolicyDocument).Statement).toContainEqual(
+      expect.objectContaining({ Sid: 'NoDownloads', Action: ['s3:GetObject', 's3:GetObjectVersion'] }),
+    );
+  }
+});
+
 test("the reader role has the deployment's name, tags and permissions boundary, and is deleted with its stack", () => {
   const config = { ...namesWithCapitals, name: 'staging', tags: { team: 'shop' }, permissionsBoundary: 'Boundary' };
   const [role, ...others] = stackOf(synthesise(config), `staging-failover-copies-${region}`).ofType('AWS::IAM::Role');

@@ -57,6 +57,21 @@ test.each(['default', 'three'] as const)('%s: a new primary is backed up once, a
   }),
 );
 
+test('a new primary is not backed up during an outage, but after it', () =>
+  told(setting, async (stage, gdf) => {
+    await backUp(stage, gdf);
+    const since = stage.now();
+    expect(await gdf(`gdf switchover sessions --region ${away}`)).toMatchObject({ status: 0 });
+    await stage.advance(8 * minuteMs);
+    const { nemesis, clusterIn } = stage.caches;
+    nemesis.refuse(clusterIn(away), 'READONLY this node takes no writes');
+    await stage.advance(17 * minuteMs);
+    expect(listSnapshotRegions(stage, since)).toEqual([]);
+    nemesis.refuse(clusterIn(away), undefined);
+    await stage.advance(20 * minuteMs);
+    expect(listSnapshotRegions(stage, since)).toEqual([away]);
+  }));
+
 test('deleted backups open one incident, and gdf ready fails until there is a new one', () =>
   told(setting, async (stage, gdf) => {
     await backUp(stage, gdf);
