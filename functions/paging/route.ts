@@ -59,11 +59,12 @@ export const toOpenEntry = (pagedAt: string): IncidentEntry => ({
 type Routing = Pick<IncidentEntry, 'pending' | 'trigger' | 'until' | 'group'>;
 
 const routeTrigger = (entry: IncidentEntry | undefined, change: IncidentChange): Routing => {
-  const { trigger, until, group, problemSince = '' } = change;
+  const { trigger, until, group, problemSince } = change;
   // In each of these cases, the trigger could join an incident whose cause has ended.
   const mayBeStale =
     entry !== undefined &&
-    (entry.pending.includes('resolve') || (entry.wanted === 'resolved' ? entry.repeats : entry.pagedAt < problemSince));
+    (entry.pending.includes('resolve') ||
+      (entry.wanted === 'resolved' ? entry.repeats : isEarlier(entry, problemSince)));
   const otherCauses = (entry?.until ?? []).filter(
     ({ cache, recovery }) => !until?.some((cause) => cause.cache === cache && cause.recovery === recovery),
   );
@@ -74,6 +75,10 @@ const routeTrigger = (entry: IncidentEntry | undefined, change: IncidentChange):
     group,
   };
 };
+
+/** Two passes can overlap, and then the second one first sees a problem just after the other has paged it. */
+const isEarlier = ({ pagedAt }: IncidentEntry, problemSince: string | undefined): boolean =>
+  problemSince !== undefined && Date.parse(problemSince) - Date.parse(pagedAt) > attemptMs;
 
 const routeResolution = (entry: IncidentEntry | undefined): Routing =>
   entry?.trigger?.isKeyLoss && entry.pending.includes('trigger')

@@ -3,7 +3,7 @@ import { hostMembers, names } from '../../functions/contract/names.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import { checkAll, describeViolation } from '../../sandbox/checkers.ts';
-import { parseAlert } from '../explore/pager.ts';
+import { incidentsOf, parseAlert } from '../explore/pager.ts';
 import { untilPaged, untilPublished } from '../scenarios/moves.ts';
 import { simulateRun } from '../simulation.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
@@ -61,10 +61,12 @@ export const plainHosts = ({ history, datastore }: Stage, region: string): reado
 
 /** The Regions that have opened an incident for an edit. */
 export const regionsWithIncident = ({ history }: Stage): readonly unknown[] =>
-  history.entries
-    .filter(({ kind, name }) => kind === 'notice' && name.endsWith('failover-pager'))
-    .map(parseAlert)
-    .filter(({ key, state }) => key.includes('ParameterEdited') && state !== 'OK')
+  incidentsOf({
+    alerts: history.entries
+      .filter(({ kind, name }) => kind === 'notice' && name.endsWith('failover-pager'))
+      .map(parseAlert),
+  })
+    .filter(({ key }) => key.includes('ParameterEdited'))
     .map(({ region }) => region);
 
 export const separable = { policy: { separation: 'approve', promotion: 60 } } as const;

@@ -254,6 +254,7 @@ describe('without faults', () => {
   test.each([
     [undefined, 1],
     [at(0), 1],
+    [at(0.1), 1],
     [at(1), 2],
   ])('a later page about a problem since %s makes %d incidents', async (problemSince, count) => {
     const { region, monitor, passes } = setUp();
