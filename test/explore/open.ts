@@ -55,7 +55,7 @@ export const openStories: readonly OpenStory[] = [
               of: 'catalog',
               region: 1,
               after: 'the beginning',
-              seconds: 0,
+              seconds: 20,
               minutes: 0,
             },
             {
@@ -63,7 +63,7 @@ export const openStories: readonly OpenStory[] = [
               of: 'sessions',
               region: 1,
               after: 'the beginning',
-              seconds: 0,
+              seconds: 20,
               minutes: 0,
             },
           ],
@@ -77,12 +77,7 @@ export const openStories: readonly OpenStory[] = [
       epilogue: true,
       onCall: 'approves',
     },
-    kinds: [
-      'cache, services follow: gdf says "follows", and an old task runs',
-      'over: last word is DIFFERENCE',
-      'pager: DIFFERENCE/NoTasksAfterMove stays open',
-      'services follow: gdf says "follows", and an old task runs',
-    ],
+    kinds: ['over: last word is DIFFERENCE', 'pager: DIFFERENCE/NoTasksAfterMove stays open'],
   },
   {
     id: 'stale-record-hidden-by-a-failed-check',

@@ -1,4 +1,6 @@
 import { expect, test } from '@jest/globals';
+import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
+import { findDatastoreBackup } from '../../functions/contract/default-backups.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { failingTask } from '../../sandbox/aws/services/ecs/model.ts';
 import { type Gdf, openGdf } from '../stage/actors/gdf.ts';
@@ -31,17 +33,23 @@ const claims: Readonly<Record<'status' | 'ready', readonly (readonly [cell: RegE
 
 /** Compares each row of both overviews with its details, and each finding of the details with the row. */
 const expectTrueRows = async ({ config }: Stage, gdf: Gdf['run']): Promise<void> => {
-  const names = Object.keys({ ...config.datastores, ...config.backups });
   for (const verb of ['status', 'ready'] as const) {
+    const entries = Object.entries(config.backups ?? {}).filter(
+      ([, cache]) => verb === 'ready' || findBackedUpDatastore(config, cache) === undefined,
+    );
+    const names = [...Object.keys(config.datastores), ...entries.map(([name]) => name)];
     const [overview, ...details] = await Promise.all(['', ...names].map((name) => gdf(`gdf ${verb} ${name}`)));
     for (const [index, { result }] of details.entries()) {
-      const row = overview?.result.split('\n')[index + 2] ?? '';
+      const rows = overview?.result.split('\n').slice(2) ?? [];
+      const row = rows[index] ?? '';
       const [name, ...cells] = row.split(/ {2,}/);
       expect(name).toBe(names[index]);
       for (const [cell, words] of claims[verb])
         if (cells.some((each) => cell.test(each))) expect(result).toMatch(words);
+      // A datastore's entry under `backups` has the findings about its backups.
+      const entryRow = rows[names.indexOf(findDatastoreBackup(config, String(name))?.[0] ?? '')] ?? '';
       for (const [finding] of result.matchAll(/(?<=gdf explain )\S+/g))
-        expect(verb === 'ready' ? row : overview?.result).toContain(finding);
+        expect(verb === 'ready' ? row + entryRow : overview?.result).toContain(finding);
     }
   }
 };
@@ -183,8 +191,11 @@ test(
   5 * minuteMs,
 );
 
-test('the copy of a datastore does not report anything about writes', () =>
+test("gdf status shows a datastore's entry under backups in the datastore's row", () =>
   told('sharded-backups', async (stage, gdf) => {
     await expectTrueRows(stage, gdf);
-    expect((await gdf('gdf status')).text).toMatch(/^archive +see sessions +- /m);
+    expect(await gdf('gdf backup archive')).toMatchObject({ status: 0 });
+    const { text } = await gdf('gdf status');
+    expect(text).toMatch(/^sessions +accepted .*backup, \d+/m);
+    expect(text).not.toMatch(/^archive /m);
   }));
