@@ -11,7 +11,7 @@ test.each([
 ])('with backups every %s, a datastore whose last good one is %i hours old is ready: %s', (every, hours, isReady) => {
   const lastGood = { backup: 'sessions-backup-1', region: 'us-east-1', dataFrom: new Date(takenAt).toISOString() };
   const backups = { name: 'sessions-backup', cache: { every }, lastGood, findings: [], unread: [] };
-  expect(listBackupReadiness({ name: 'sessions', backups, readAt: takenAt + hours * hourMs })).toMatchObject([
+  expect(listBackupReadiness({ name: 'sessions', backups, readAt: takenAt + hours * hourMs } as never)).toMatchObject([
     { isReady, findings: isReady ? [] : [{ reason: 'NoBackup', isBlocking: true }] },
   ]);
 });
