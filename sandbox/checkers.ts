@@ -42,6 +42,7 @@ import { n29 } from './checkers/n29-loss-within-approval.ts';
 import { n30 } from './checkers/n30-staged-outages.ts';
 import { n31 } from './checkers/n31-highest-epoch.ts';
 import { n32 } from './checkers/n32-restarts-follow-changes.ts';
+import { n33 } from './checkers/n33-pauses-are-justified.ts';
 
 export type {
   AcknowledgedWrite,
@@ -87,6 +88,7 @@ export const checkers: readonly Checker[] = [
   n30,
   n31,
   n32,
+  n33,
   l01,
   l02,
   l03,

@@ -13,7 +13,7 @@ test('a correct failover violates no guarantee', () => {
 test('each guarantee has a checker', () => {
   const numbers = (letter: string, most: number) => Array.from({ length: most }, (_, n) => `${letter}${n + 1}`);
   const ids = checkers.map(({ id }) => id);
-  expect(ids.toSorted()).toEqual([...numbers('N', 32), ...numbers('L', 11)].toSorted());
+  expect(ids.toSorted()).toEqual([...numbers('N', 33), ...numbers('L', 11)].toSorted());
 });
 
 test('violations are sorted by time', () => {

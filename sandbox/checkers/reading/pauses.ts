@@ -20,26 +20,42 @@ export interface Pause {
   readonly entry: Entry;
 }
 
-/** Lists every pause in a run. Renewals count as part of the same pause. */
-export const listPauses = memoisePerRecord((record): readonly Pause[] => {
+/** One request that set the end of a shard's pause. `until` is not after `at` if the request ended the pause. */
+export interface Lease extends Omit<Pause, 'from' | 'to'> {
+  readonly at: number;
+  readonly until: number;
+}
+
+const listPauseRequests = memoisePerRecord((record): readonly Lease[] => {
   const serverPauses = getEntries(record, 'effect', 'redis:Paused').map((entry) => {
+    const cluster = getDetailString(entry, 'cluster');
     const datastoreEntry = listDatastoreEntries(record).find(
-      (candidate) => findClusterRegion(candidate, getDetailString(entry, 'cluster')) !== undefined,
+      (candidate) => findClusterRegion(candidate, cluster) !== undefined,
     );
-    return { entry, order: { ...entry.detail, datastore: datastoreEntry?.name } };
+    return { entry, order: { ...entry.detail, datastore: datastoreEntry?.name ?? cluster } };
   });
   const functionPauses = getEntries(record, 'function').flatMap((entry) =>
     entry.detail?.pause ? { entry, order: asObject(entry.detail.pause) } : [],
   );
-  const pauses: Pause[] = [];
-  for (const { entry, order: request } of getEntries(record, 'redis').length > 0 ? serverPauses : functionPauses) {
-    const { datastore, shard, role, until } = asObject(request);
+  return (getEntries(record, 'redis').length > 0 ? serverPauses : functionPauses).map(({ entry, order }) => {
+    const { datastore, shard, role, until } = asObject(order);
     const location = { datastore: String(datastore), region: entry.region ?? '', shard: shard as number | undefined };
-    const to = Math.max(entry.at, Number(until));
-    const index = pauses.findLastIndex((pause) => isSameShard(pause, location) && pause.region === location.region);
+    return { ...location, isSecondary: role === 'slave', at: entry.at, until: Number(until), entry };
+  });
+});
+
+/** Lists the requests that started or renewed a pause. */
+export const listLeases = (record: RunRecord): readonly Lease[] =>
+  listPauseRequests(record).filter(({ at, until }) => until > at);
+
+/** Lists every pause in a run. Renewals count as part of the same pause, and never shorten it. */
+export const listPauses = memoisePerRecord((record): readonly Pause[] => {
+  const pauses: Pause[] = [];
+  for (const { at, until, ...request } of listPauseRequests(record)) {
+    const index = pauses.findLastIndex((pause) => isSameShard(pause, request) && pause.region === request.region);
     const last = pauses[index];
-    if (last && last.to >= entry.at) pauses[index] = { ...last, to };
-    else if (to > entry.at) pauses.push({ ...location, isSecondary: role === 'slave', from: entry.at, to, entry });
+    if (last && last.to >= at) pauses[index] = { ...last, to: until > at ? Math.max(last.to, until) : at };
+    else if (until > at) pauses.push({ ...request, from: at, to: until });
   }
   return pauses;
 });

@@ -3,7 +3,9 @@ import { buildServerlessInfo } from '../../../sandbox/redis/serverless-info.ts';
 import type { Node } from './node.ts';
 import { refusals, replyError } from './refusals.ts';
 import {
+  clientsSection,
   keyspaceSection,
+  memorySection,
   persistenceSection,
   replicationSection,
   roleReply,
@@ -56,6 +58,8 @@ const info = ({ node, args, now, random, backlogBytes }: Running): string => {
   if (spec.kind === 'serverless') return buildServerlessInfo(String(getEndpointNames(spec).configuration), section);
   if (section.toLowerCase() === 'server') return serverSection(node);
   if (section.toLowerCase() === 'persistence') return persistenceSection(node);
+  if (section.toLowerCase() === 'memory') return memorySection(node);
+  if (section.toLowerCase() === 'clients') return clientsSection(node);
   if (section.toLowerCase() === 'keyspace') return keyspaceSection(node, now);
   if (!['replication', 'default', 'all', 'everything'].includes(section.toLowerCase())) return '';
   return replicationSection(node, now, backlogBytes);

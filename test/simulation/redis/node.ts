@@ -42,6 +42,9 @@ export class Node {
   changes = 0;
   /** The node's replication source. Undefined for a node that accepts writes. */
   follows: 'own-primary' | Cluster | undefined;
+  /** The memory that the data uses, and the connections that the model does not open. Only a test changes these. */
+  dataBytes = 2 ** 26;
+  idleClients = 0;
   /** The read commands since the last sample. */
   reads = 0;
   /** The last three hours, which is as long as the simulated CloudWatch keeps them. */
@@ -129,6 +132,11 @@ export class Node {
     else action();
   }
 
+  /** The bytes in use. A server buffers what its waiting clients send. */
+  get usedMemory(): number {
+    return this.dataBytes + this.#held.length * 100;
+  }
+
   /** Accepts an ElastiCache test write, which does not leave a key. Returns false if the write would hang. */
   respondsToWrites(): boolean {
     if (!this.awake || this.isPaused) return false;
@@ -141,10 +149,13 @@ export class Node {
     return this.isPaused && this.#around.behaviour.pausedSecondary === 'stops' && (kind === 'set' || kind === 'delete');
   }
 
-  /** Pauses writes until `end`. Waiting writes are executed then, after the commands that have arrived already. */
+  /**
+   * Pauses writes until `end`, or ends the pause if that is now. A later time never shortens a pause. Waiting writes are
+   * executed at its end, after the commands that have arrived already.
+   */
   pauseUntil(end: number): void {
     const { clock, history } = this.#around;
-    this.#pausedUntil = end;
+    this.#pausedUntil = end > clock.now() ? Math.max(end, this.#pausedUntil) : end;
     const detail = { cluster: this.cluster.id, shard: this.shard, until: end, role: this.role };
     const name = 'redis:Paused';
     history.append({

@@ -36,6 +36,14 @@ export const serverSection = ({ id, starts, ailments }: Node): string =>
     '\r\n',
   );
 
+/** The part of `INFO memory` that limits a pause. */
+export const memorySection = ({ usedMemory }: Node): string =>
+  ['# Memory', `used_memory:${usedMemory}`, `maxmemory:${2 ** 30}`, ''].join('\r\n');
+
+/** The part of `INFO clients` that limits a pause. */
+export const clientsSection = ({ connections, idleClients }: Node): string =>
+  ['# Clients', `connected_clients:${connections.size + idleClients}`, 'maxclients:65000', ''].join('\r\n');
+
 /** The part of `INFO persistence` that counts changes. */
 export const persistenceSection = ({ changes }: Node): string =>
   ['# Persistence', `rdb_changes_since_last_save:${changes}`, 'rdb_last_save_time:0', ''].join('\r\n');
