@@ -180,6 +180,14 @@ export const createJournal = (runtime: Runtime, table: ReturnType<typeof journal
       });
     },
 
+    /** The second comparison accepts a retry of our own attempt, whose response may have been lost. */
+    updateWritePause: (datastore, { from, to }) =>
+      table.change(getIncidentKey(datastore), {
+        ...(to ? { set: '#writePause = :pause' } : { remove: '#writePause' }),
+        condition: 'attribute_not_exists(#writePause.#until) OR #writePause.#until = :from OR #writePause.#until = :to',
+        values: { pause: to, from: from?.until ?? 0, to: to?.until ?? 0 },
+      }),
+
     readProbe: (datastore) => table.read({ datastore, item: 'probe' }, ProbeMemory),
     writeProbe: async (state, previousState) => {
       await table.replace({ datastore: state.datastore, item: 'probe' }, state, {

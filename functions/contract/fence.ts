@@ -10,8 +10,11 @@ import { Target } from './touch.ts';
  * - `try`: writes the marker without pausing writes.
  * - `raise`: writes the marker and pauses writes.
  * - `renew`: extends the pause. A node that has become a replica is unpaused instead.
+ * - `extend`: extends the pause for long enough that the paused Region's `Reconcile` can take it over.
  * - `lower`: resumes writes.
  * - `find`: only checks whether the marker exists.
+ *
+ * A node that is at a limit in `shared/pause-limits.ts` is not paused, and `renew` lowers its fence.
  *
  * The other actions are only sent by a game day with an outage, and do nothing on a shard without the marker. `hold`
  * pauses a secondary and `release` ends that pause. Neither of them writes. A paused replica only stops at the next
@@ -20,7 +23,7 @@ import { Target } from './touch.ts';
 export const FenceRequest = z.strictObject({
   datastore: z.string(),
   target: Target,
-  act: z.enum(['try', 'raise', 'renew', 'lower', 'find', 'hold', 'release', 'plug']),
+  act: z.enum(['try', 'raise', 'renew', 'extend', 'lower', 'find', 'hold', 'release', 'plug']),
   /** A value that is unique to the run. Only a run that knows the marker can extend or lower its fence. */
   mark: z.string().min(1),
   /**
@@ -40,6 +43,9 @@ export type FenceRequest = z.infer<typeof FenceRequest>;
  * shortens a pause.
  */
 export const maxLeaseMs = 15_000;
+
+/** The same for a pause that `Reconcile` renews. Two of its passes can be two minutes apart. */
+export const longLeaseMs = 150_000;
 
 /**
  * The number of changes to a node's data since its last save, and the time of that save as a Unix timestamp in seconds.

@@ -8,6 +8,7 @@ import { Acknowledgement } from './operator-parameters.ts';
 import { DatastoreName, Instant, Region } from './region.ts';
 import { IncidentRole } from './shared-incidents.ts';
 import { CacheTimeout } from './touch.ts';
+import { WritePause } from './write-pause.ts';
 
 /**
  * The journal's items. An item may have been written by this version or, during a deployment, by the next one. Unknown
@@ -207,6 +208,8 @@ export const Incident = z.object({
   outage: Outage.optional().catch(undefined),
   /** Only used for pages and by the next game day. Failover decisions never read it. */
   gameDayPause: GameDayPause.optional().catch(undefined),
+  /** A version that ignores this never renews the pause, which then expires. */
+  writePause: WritePause.optional().catch(undefined),
 });
 export type Incident = z.infer<typeof Incident>;
 

@@ -57,6 +57,8 @@ export const redisKeys = {
   canary: (tag: string, token: string): string => `failover:canary:${token}:{${tag}}`,
   /** A fence's marker. Each run uses a separate key, so that it cannot mistake another run's marker for its own. */
   fence: (tag: string, mark: string): string => `failover:fence:${mark}:{${tag}}`,
+  /** The record of the last fence, for the paused Region, which does not know the marker. */
+  lastFence: (tag: string): string => `failover:fence:{${tag}}`,
   /** The published epoch, for clients. There is one key for the whole cache, on the shard that owns its slot. */
   primary: 'failover:primary',
 } as const;

@@ -30,15 +30,19 @@ import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import type { PlannedDns } from '../publication/dns-blockers.ts';
 import { getCurrentReadiness } from '../readiness/io/run-checks.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { resumeReplicas } from '../state/io/write-pause.ts';
+import { listLocalShards } from '../state/local-region.ts';
 import { createLock, throwIfRedriven } from '../state/lock.ts';
 import { getDatastore, type Observation } from '../state/observation.ts';
+import { getObservedPause } from '../state/write-pause.ts';
 import { tryFence } from '../switchover/io/fence.ts';
 
 /**
  * Task state `AssessHealth`: reads all sources concurrently and passes the evidence to a pure decision function.
  *
  * Changes only its own lock, which other runs may take while this run waits for evidence or approval. For a switchover,
- * it also writes an expiring key. Safe to retry.
+ * it also writes an expiring key. It unpauses this Region's nodes if they have been demoted. Safe to retry.
  */
 export const assessHealth =
   (ports: EvidencePorts & Pick<Ports, 'clusterSettings' | 'log' | 'records' | 'subscribers'>, settings: Settings) =>
@@ -46,6 +50,9 @@ export const assessHealth =
     throwIfRedriven({ run, redrive });
     const datastore = getDatastore(settings.config, run.datastore);
     const observation = await observeOutage(ports, settings, run);
+    // A paused replica is behind, and would not receive a switchover's marker.
+    if (getObservedPause(observation) && listLocalShards(observation.touchResult).some(({ role }) => role === 'slave'))
+      await resumeReplicas(ports, observation, valueOrUndefined(observation.member));
     const plannedDnsRead = isDryRun(run) ? readPlannedDns(ports, observation) : undefined;
     const trial =
       run.mode === 'switchover'

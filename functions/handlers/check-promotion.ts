@@ -34,6 +34,7 @@ import { valueOrUndefined } from '../shared/call-result.ts';
 import { describeCaughtError, describeError, getCaughtErrorMessage } from '../shared/errors.ts';
 import { withFullStop } from '../shared/sentence.ts';
 import { findSnapshotInProgress } from '../state/io/find-snapshot.ts';
+import { endPauseForRun } from '../state/io/write-pause.ts';
 import { listLocalShards } from '../state/local-region.ts';
 import { createLock, throwIfRedriven } from '../state/lock.ts';
 import { type DatastoreContext, getDatastore } from '../state/observation.ts';
@@ -60,6 +61,8 @@ export const checkPromotion =
     const incident = await ports.journal.readIncident(run.datastore);
     const intent = getRunIntent(incident, run.execution.id, promotionError);
     const context = { localRegion: settings.region, name: run.datastore, datastore };
+    // A pass may have started the pause after this run had read the journal.
+    await endPauseForRun(ports, { ...context, incident });
     if (state.check?.awaitsRoles) return checkRoles(ports, { state, check: state.check, subject: context, intent });
     const isFinished = (observation: PromotionObservation): boolean =>
       getPromotionProgress(observation).state !== 'pending';
@@ -197,7 +200,9 @@ const reacquireLock = async ({ journal, clock }: HandlerPorts, { run }: RunState
  * ended.
  */
 const getRunIntent = ({ intent, claim: lock }: Incident, owner: string, error: CaughtError | undefined): Intent => {
-  if (intent?.owner === owner) return intent;
+  // A switchover whose pause has ended stops between recording its call and sending it.
+  const wasWithheld = intent?.kind === 'switchover' && intent.refusedAt !== undefined && error?.Error === 'PlanChanged';
+  if (intent?.owner === owner && !wasWithheld) return intent;
   if (error?.Error === 'ClaimLost' || (lock && lock.owner !== owner))
     throw new ClaimLost(error ? getCaughtErrorMessage(error) : `${lock?.owner} holds the lock on the datastore`);
   if (error?.Error === 'PlanChanged')

@@ -33,6 +33,7 @@ import { observe } from '../reconcile/io/observe.ts';
 import { logPageFailure } from '../reconcile/io/page-outage.ts';
 import { reconcileDatastore } from '../reconcile/io/reconcile.ts';
 import { recordReconcilePass } from '../reconcile/io/watch-passes.ts';
+import { reviewPause } from '../reconcile/io/write-pause.ts';
 import { getOutagePageDelayMs, preferredRegionPageDelayMs } from '../reconcile/outage-ongoing.ts';
 import type { FailureStreak, Pass, PassFindings, ReconcilePorts } from '../reconcile/pass.ts';
 import { addFailedPass } from '../reconcile/pass-state.ts';
@@ -62,7 +63,8 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     const passRecorded = recordReconcilePass(ports, name);
     let wasAvailable = false;
     try {
-      const observed = await observe(ports, { ...pass, failureStreak });
+      const observeNow = () => observe(ports, { ...pass, failureStreak });
+      const observed = (await reviewPause(ports, pass, await observeNow())) ?? (await observeNow());
       const { availability } = observed.assessment.health;
       const { successor } = observed.assessment.evidence;
       wasAvailable = availability.state === 'served';

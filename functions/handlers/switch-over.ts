@@ -59,16 +59,10 @@ export const switchOver =
           state === 'unknown' ? 'Step Functions does not report whether this run was stopped' : 'this run was stopped',
         );
     };
-    const requestPromotion = async (activeFence?: Fence) => {
+    const requestPromotion = async (fenced?: { fence: Fence; beforeCall: () => Promise<void> }) => {
       // An operator may have stopped the run because clients are waiting.
       await throwIfRunStopped();
-      return promoteOnce(ports, {
-        kind: 'switchover',
-        owner,
-        observation,
-        evidence,
-        ...(activeFence && { fence: activeFence }),
-      });
+      return promoteOnce(ports, { kind: 'switchover', owner, observation, evidence, ...fenced });
     };
     if (run.fence === false) return { ...toPromotionOutput(await requestPromotion(), observation.readAt), lastCheck };
     await throwIfRunStopped();
@@ -77,7 +71,7 @@ export const switchOver =
     const { intent, fence } = await callWhileFenced(ports, {
       subject: observation,
       raised: activeFence,
-      call: () => requestPromotion(activeFence),
+      call: (beforeCall) => requestPromotion({ fence: activeFence, beforeCall }),
     });
     return { ...toPromotionOutput(intent, observation.readAt), fence, lastCheck };
   };

@@ -5,6 +5,7 @@ import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import type { CallResult, MemberView } from '../views.ts';
 
 /**
@@ -13,13 +14,15 @@ import type { CallResult, MemberView } from '../views.ts';
  */
 export const witness =
   ({ topology, clock }: Pick<Ports, 'topology' | 'clock'>, { region: localRegion }: Settings) =>
-  async ({ region, replicationGroupId }: WitnessRequest): Promise<WitnessResponse> => {
+  async ({ region, replicationGroupId, role: isRoleRequested }: WitnessRequest): Promise<WitnessResponse> => {
     const [target, localResult] = await Promise.all([
       topology.readMember(region, replicationGroupId),
       // This replication group does not exist in this Region. The call only tests whether the API responds.
       topology.readMember(localRegion, replicationGroupId),
     ]);
-    return { seenAt: clock.now().getTime(), region, ...evaluateApi(target, { localRegion, self: localResult }) };
+    const role = isRoleRequested && valueOrUndefined(target)?.role;
+    const verdict = evaluateApi(target, { localRegion, self: localResult });
+    return { seenAt: clock.now().getTime(), region, ...verdict, ...(role && { role }) };
   };
 
 const evaluateApi = (

@@ -1,6 +1,7 @@
 import type { Confirmation, Evidence } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import type { TestWrite } from '../contract/touch.ts';
+import type { WritePause } from '../contract/write-pause.ts';
 import { getSourceVerdict, isShardDown } from '../decision/confirmations.ts';
 import { hasWritableNode } from '../decision/replication.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
@@ -22,6 +23,7 @@ import {
   isInvalidParameter,
 } from '../state/published-parameter.ts';
 import { getReportedPrimary, isLocalStandalone, staleViewMs } from '../state/roles.ts';
+import { describePause, getObservedPause } from '../state/write-pause.ts';
 import type { AvailabilitySignals, TestWriteSignal } from './availability.ts';
 
 /** Returns the primary in this Region's parameter, if the parameter was read. */
@@ -280,6 +282,14 @@ const findRegionPromotedSincePublication = (
   return isConfirmed && hadFollowed && !mayViewsLag && separated === undefined ? primary : undefined;
 };
 
+/** Derives the signals of a Region that has paused its own cluster. The clients of a successor may be able to write. */
+export const getPauseSignals = (pause: WritePause, region: Region): AvailabilitySignals => {
+  const detail = describePause(pause, region);
+  const signal: Partial<AvailabilitySignals> =
+    pause.reason === 'replaced' ? { testWriteReason: detail } : { write: { outcome: 'refused', detail } };
+  return { localRegion: region, primary: region, ...signal };
+};
+
 /** Derives the signals when clients are pointed to this Region. */
 const getLocalCacheSignals = (
   observation: Observation,
@@ -287,6 +297,8 @@ const getLocalCacheSignals = (
 ): AvailabilitySignals => {
   const remote = valueOrUndefined(observation.touchResult)?.remote;
   const baseSignals = { localRegion, primary: localRegion };
+  const pause = getObservedPause(observation);
+  if (pause) return getPauseSignals(pause, localRegion);
   if (acceptsWrites(observation) || remote?.wrote)
     return {
       ...baseSignals,

@@ -127,7 +127,7 @@ export const differences = {
     action: 'Notify the data owners that those writes may be lost. If the old primary is still down, fail over again.',
   },
   NotDemoted: {
-    summary: 'the old primary is still accepting writes, which will be lost',
+    summary: 'the old primary has not been demoted, so writes to it will be lost',
     action: 'Restart the applications that are still connected to the old primary, so that they write to the new one.',
     changed:
       'ElastiCache may demote its nodes at any moment, which discards all writes that they have accepted since the promotion.',
@@ -166,6 +166,13 @@ export const differences = {
     blocksFailover: true,
     // A single late response from another Region during a change looks the same.
     afterMs: minuteMs / 2,
+  },
+  WritesPaused: {
+    summary: 'a switchover has paused writes, and its target Region is unreachable',
+    action: 'Check whether the target Region has become the primary. If it has, send your applications there.',
+    changed: 'Clients that write to the old primary hang, so that the promotion cannot discard their writes.',
+    blocksFailover: true,
+    causes: 'outage',
   },
   CameBackEmpty: {
     summary: 'the new primary has lost its keys',

@@ -11,6 +11,7 @@ import { acceptsWrites, listLocalShards } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
 import { getHighestEpochParameter, getLocalParameter } from '../state/published-parameter.ts';
 import { isLocalStandalone } from '../state/roles.ts';
+import { getObservedPause } from '../state/write-pause.ts';
 import type { PlannedPass } from './pass.ts';
 
 /*
@@ -29,9 +30,10 @@ export const detectNotDemoted = (pass: PlannedPass): Problem | undefined => {
   if (isDone || role === 'PRIMARY' || isLocalStandalone(observation)) return undefined;
   if (writableShards.length === 0) return keepIfPaged(pass, 'NotDemoted');
   const scope = writableShards.length < getShardCount(observation) ? `shard ${writableShards.join(', ')}` : 'the cache';
+  const evidence = getObservedPause(observation) ? 'is paused but is still a primary' : 'accepted a test write';
   return {
     reason: 'NotDemoted',
-    detail: `${scope} in ${localRegion} accepted a test write, although ElastiCache reports ${localRegion} as a secondary of ${primary}`,
+    detail: `${scope} in ${localRegion} ${evidence}, although ElastiCache reports ${localRegion} as a secondary of ${primary}`,
     // A restart helps only if the application can then find the new primary.
     action:
       getLocalParameter(observation)?.primaryRegion === primary

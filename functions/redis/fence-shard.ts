@@ -1,9 +1,11 @@
 import type { FencedShard, FenceRequest } from '../contract/fence.ts';
 import { redisKeys } from '../contract/names.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
+import { findPauseLimit, pauseLimitCodes } from '../shared/pause-limits.ts';
 import { classifyCacheFailure } from '../shared/redis-errors.ts';
 import { parseReplicationInfo } from '../shared/replication-info.ts';
 import { readValue } from './garbled-values.ts';
+import { getInfoField, readFenceRecord, readIdentity, readLoad } from './node-info.ts';
 
 /** The TTL of a marker. It outlives the longest promotion, and the marker is deleted when the fence is lowered. */
 const markerTtlMs = 3_900_000;
@@ -13,6 +15,8 @@ const trialTtlMs = 10_000;
 interface FenceCommand extends Pick<FenceRequest, 'act' | 'mark' | 'count'> {
   /** How long to pause writes from now, in milliseconds. */
   readonly leaseMs: number;
+  /** A Unix timestamp in milliseconds. */
+  readonly now: number;
 }
 
 /**
@@ -53,7 +57,7 @@ type FenceAction = (
   node: CacheConnection,
   tag: string,
   command: FenceCommand,
-) => Promise<Pick<FencedShard, 'changesBefore'> | undefined>;
+) => Promise<Pick<FencedShard, 'changesBefore' | 'refusal'> | undefined>;
 
 const buildPauseCommand = (leaseMs: number) => ['CLIENT', 'PAUSE', leaseMs, 'WRITE'] as const;
 
@@ -93,33 +97,59 @@ const hasOurMarker = async (node: CacheConnection, tag: string, command: FenceCo
 const readRole = async (node: CacheConnection): Promise<FencedShard['role']> =>
   parseReplicationInfo(String(await node.call('INFO', 'replication'))).role;
 
+/** A fence that a Region on 0.9.0 raised has no record, so only its connections are limited. */
+const checkLimits = async (node: CacheConnection, tag: string, { mark }: FenceCommand) => {
+  const [load, record] = await Promise.all([readLoad(node), readFenceRecord(node, tag)]);
+  const limit = findPauseLimit(load, record?.mark === mark ? record.usedMemory : undefined);
+  return limit && { refusal: pauseLimitCodes[limit] };
+};
+
+/** The commands share a packet, so that no renewal can pause the node before the marker has gone. */
+const lowerOnNode = async (node: CacheConnection, tag: string, { mark }: FenceCommand): Promise<void> => {
+  await Promise.all([
+    node.call('CLIENT', 'UNPAUSE'),
+    node.call('DEL', redisKeys.fence(tag, mark), redisKeys.lastFence(tag)),
+  ]);
+};
+
 const actions: Readonly<Record<FenceRequest['act'], FenceAction>> = {
   try: async (node, tag, { mark }) => {
     // If the server queues the command, the user has permission to run it. DISCARD then drops it without any effect.
     await Promise.all([node.call('MULTI'), node.call(...buildPauseCommand(1)), node.call('DISCARD')]);
+    const limit = findPauseLimit(await readLoad(node));
+    if (limit) return { refusal: pauseLimitCodes[limit] };
     await node.call('SET', redisKeys.fence(tag, mark), mark, 'PX', trialTtlMs);
+    return undefined;
   },
 
-  raise: async (node, tag, { mark, leaseMs }) => {
-    if (leaseMs > 0)
-      await runTransaction(node, [
-        ['SET', redisKeys.fence(tag, mark), mark, 'PX', markerTtlMs],
-        buildPauseCommand(leaseMs),
-      ]);
+  raise: async (node, tag, { mark, leaseMs, now }) => {
+    if (leaseMs <= 0) return undefined;
+    const [load, { term }] = await Promise.all([readLoad(node), readIdentity(node)]);
+    const limit = findPauseLimit(load);
+    if (limit) return { refusal: pauseLimitCodes[limit] };
+    const record = JSON.stringify({ ...term, mark, raisedAt: now, usedMemory: load.usedMemory });
+    await runTransaction(node, [
+      ['SET', redisKeys.lastFence(tag), record, 'PX', markerTtlMs],
+      ['SET', redisKeys.fence(tag, mark), mark, 'PX', markerTtlMs],
+      buildPauseCommand(leaseMs),
+    ]);
+    return undefined;
   },
 
   renew: async (node, tag, command) => {
     // Writes that are waiting on this node get READONLY, so its clients move on, and the node resumes replicating. The
     // marker is not checked, because it cannot be read while the node is loading data from its new primary.
-    if ((await readRole(node)) === 'slave') await node.call('CLIENT', 'UNPAUSE');
-    else if (command.leaseMs > 0 && (await hasOurMarker(node, tag, command)))
-      await node.call(...buildPauseCommand(command.leaseMs));
+    if ((await readRole(node)) === 'slave') return void (await node.call('CLIENT', 'UNPAUSE'));
+    if (command.leaseMs <= 0 || !(await hasOurMarker(node, tag, command))) return undefined;
+    const limit = await checkLimits(node, tag, command);
+    await (limit ? lowerOnNode(node, tag, command) : node.call(...buildPauseCommand(command.leaseMs)));
+    return limit;
   },
 
+  extend: (node, tag, command) => actions.renew(node, tag, command),
+
   lower: async (node, tag, command) => {
-    if (!(await hasOurMarker(node, tag, command))) return;
-    await node.call('CLIENT', 'UNPAUSE');
-    await node.call('DEL', redisKeys.fence(tag, command.mark));
+    if (await hasOurMarker(node, tag, command)) await lowerOnNode(node, tag, command);
   },
 
   find: async () => {},
@@ -151,9 +181,6 @@ const actions: Readonly<Record<FenceRequest['act'], FenceAction>> = {
     return changes && { changesBefore: changes };
   },
 };
-
-const getInfoField = (info: string, name: string): string | undefined =>
-  new RegExp(`^${name}:([\\w.-]{1,64})\\r?$`, 'm').exec(info)?.[1];
 
 /** Parses the output of `INFO persistence`. */
 const parseChanges = (info: string): Pick<FencedShard, 'changes'> => {

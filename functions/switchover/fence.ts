@@ -1,5 +1,6 @@
 import type { SwitchoverEvidence } from '../contract/evidence.ts';
 import type { ChangeCount, Fence, FencedShard, FenceResponse } from '../contract/fence.ts';
+import { parsePauseLimit, pauseLimitCauses } from '../shared/pause-limits.ts';
 import { describeCommandFailure } from '../shared/redis-errors.ts';
 import { pingBytes } from '../shared/replication-info.ts';
 import type { CallResult } from '../views.ts';
@@ -46,7 +47,8 @@ const toFenceBlocker = (
   detail: string | undefined,
 ): NonNullable<SwitchoverEvidence['obstacle']> => {
   if (refusal === 'OOM') return { guard: 'CacheFull', reason: `shard ${shard} is full and does not accept writes` };
-  const cause = describeCommandFailure({ refusal, detail });
+  const limit = parsePauseLimit(refusal);
+  const cause = limit ? pauseLimitCauses[limit] : describeCommandFailure({ refusal, detail });
   if (refusal === 'NOPERM')
     return { guard: 'FenceForbidden', reason: `the cache user does not have permission to pause clients: ${cause}` };
   return { guard: 'FenceUnavailable', reason: `shard ${shard} of the primary cannot pause clients: ${cause}` };
@@ -69,6 +71,7 @@ export const applyRenewal = (
   const lapse = expiry && ({ hasLapsed: true } as const);
   if (result.outcome !== 'answered') return { ...markBroken(fence, expiry), ...lapse };
   const { shards } = result.value;
+  const isLowered = shards.some(({ refusal }) => parsePauseLimit(refusal) !== undefined);
   const cause = fence.shards
     .map((fencedShard) => findBreach(fencedShard, { shards, fence, now }))
     .find((item) => item !== undefined);
@@ -80,8 +83,9 @@ export const applyRenewal = (
   return {
     ...rest,
     ...lapse,
-    // The pause was not extended on a shard that did not respond.
-    until: roles.includes('unknown') ? fence.until : until,
+    ...(isLowered && { hasLapsed: true }),
+    // The pause was not extended on a shard that did not respond, and a node never shortens it.
+    until: roles.includes('unknown') ? fence.until : Math.max(fence.until, until),
     // After a failover within its Region, the old node is also a replica, but another node accepts writes.
     ...(since !== undefined && !roles.includes('master') && { demotedAt: since }),
   };
@@ -109,6 +113,11 @@ const findBreach = (
     };
   // A replica follows the new primary's stream, so its changes and its position prove nothing.
   if (currentShard.role === 'slave') return undefined;
+  const limit = parsePauseLimit(currentShard.refusal);
+  if (limit)
+    return {
+      broken: `writes to shard ${fencedShard.shard} of the old primary were resumed, because ${pauseLimitCauses[limit]}`,
+    };
   if (currentShard.refusal !== undefined)
     return {
       broken: `shard ${fencedShard.shard} of the old primary responded with ${currentShard.refusal} while writes were paused`,

@@ -25,6 +25,7 @@ export class Probe extends Construct {
         allow.readLocalTopology,
         allow.readMembers,
         allow.touchCaches,
+        allow.fenceLocalCaches,
         allow.useCredentials,
         allow.readLocalEndpoint,
         allow.readJournal,

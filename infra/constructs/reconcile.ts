@@ -47,7 +47,7 @@ export class Reconcile extends Construct {
         allow.readConcurrency,
         allow.readClusterSettings,
         allow.invokeWitness,
-        allow.warmFences,
+        allow.fenceLocalCaches,
         ...(listLocalDatastores(context).length > 0 ? [allow.forwardAlarms] : []),
       ],
     });

@@ -38,7 +38,13 @@ export const createFailoverTasks = (
      */
     PromoteRegion: task(
       'PromoteRegion',
-      [...getOutageAssessmentGrants(allow), allow.updateJournal, allow.promoteThisRegion, allow.publishPages],
+      [
+        ...getOutageAssessmentGrants(allow),
+        allow.updateJournal,
+        allow.promoteThisRegion,
+        allow.fenceLocalCaches,
+        allow.publishPages,
+      ],
       55,
     ),
     SwitchOver: task(

@@ -23,6 +23,9 @@ export const parsePayloadConnections = (payload: string): Connection[] => {
 export const inferPause = (payload: string, response: string): { readonly pause?: unknown } => {
   if (!payload.includes('"act"')) return {};
   const { datastore, act: action, until } = Object(parseJson(payload));
+  const [node] = Object(parseJson(response)).nodes ?? [];
+  if (node && action !== 'inspect')
+    return { pause: { datastore, role: 'master', until: action === 'pause' && node.primary ? until : 0 } };
   const { role, marked: isMarked } = Object(Object(parseJson(response)).shards?.[0]);
   if (role === undefined || action === 'try' || action === 'find') return {};
   const isPaused = isMarked && (action === 'hold' ? role === 'slave' : role === 'master' && action !== 'release');

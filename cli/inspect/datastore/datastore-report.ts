@@ -1,11 +1,14 @@
+import { advice } from '../../../functions/contract/advice.ts';
 import type { Outage } from '../../../functions/contract/journal.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { describeGameDayPause } from '../../../functions/paging/lead/game-day.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import type { DatastoreFacts } from '../../../functions/recovery/remaining.ts';
 import { canSwitchOver, listRemaining, standbyFaults } from '../../../functions/recovery/remaining.ts';
 import { withTimeoutCause } from '../../../functions/shared/cache-timeout.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { isSameEpoch } from '../../../functions/shared/epoch.ts';
+import { formatTime } from '../../../functions/shared/time.ts';
 import { mayAct } from '../../../functions/state/automation-switch.ts';
 import { isInvalidParameter } from '../../../functions/state/published-parameter.ts';
 import type { DeployedState } from '../../aws/deployed.ts';
@@ -27,6 +30,7 @@ import type { RegionStatus } from './read-region.ts';
 import { getReportedRole, isRegionUnreachable, listRegionReads } from './read-region.ts';
 import type { Status } from './read-status.ts';
 import { hasDetected } from './standby.ts';
+import { listWritePauses } from './stored-availability.ts';
 
 /** The notes and next steps of a datastore. Every function in this file is pure. */
 
@@ -81,6 +85,7 @@ export const listGeneralNotes = (status: Status): readonly Note[] => {
   ];
   return [
     ...gameDayTexts.map(toWarningNote),
+    listPauseNotes(status),
     listLockoutNotes(status),
     status.recentWrites ?? [],
     findRoleNote(status) ?? [],
@@ -88,6 +93,13 @@ export const listGeneralNotes = (status: Status): readonly Note[] => {
     listBackgroundReadNotes(status.backgroundReads),
   ].flat();
 };
+
+const listPauseNotes = (status: Status): readonly Note[] =>
+  listWritePauses(status).map(({ region, to, reason, since }) =>
+    toWarningNote(
+      advice`Writes to ${region} have been paused since ${formatTime(since)}, because ${to} ${reason === 'replaced' ? 'has taken' : 'is taking'} over and they would be lost. To resume them anyway, run \`${gdfCommand('pause', status.name, { region })}\`.`,
+    ),
+  );
 
 /** A standby's test write can succeed while the primary's own checks are blocked. The headline then omits them. */
 const listLockoutNotes = ({ regions, availability }: Status): readonly Note[] =>

@@ -1,8 +1,10 @@
 import type { Datastore } from '../../../functions/contract/config.ts';
 import type { Successor } from '../../../functions/contract/evidence.ts';
 import type { Region } from '../../../functions/contract/region.ts';
+import type { WritePause } from '../../../functions/contract/write-pause.ts';
 import { type Availability, evaluateAvailability } from '../../../functions/health/availability.ts';
 import { getRecentCheck, getSignalsFromProbes, hasWrittenTo } from '../../../functions/health/probe-signals.ts';
+import { getPauseSignals } from '../../../functions/health/signals.ts';
 import { isGameDayPausing } from '../../../functions/paging/lead/game-day.ts';
 import { listPagesSinceEnd } from '../../../functions/paging/outage-log.ts';
 import { getOutageSeverity } from '../../../functions/paging/severity.ts';
@@ -10,6 +12,7 @@ import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { compareEpochs } from '../../../functions/shared/epoch.ts';
 import { formatTime } from '../../../functions/shared/time.ts';
 import { findHighestEpochValue } from '../../../functions/state/published-parameter.ts';
+import { findActivePause } from '../../../functions/state/write-pause.ts';
 import type { RegionStatus } from './read-region.ts';
 
 interface StoredState {
@@ -27,6 +30,8 @@ export const evaluateStoredAvailability = (storedState: StoredState): Availabili
   const { datastore, regions, readAt: now } = storedState;
   if (isPausedByGameDay(storedState)) return { state: 'unserved', detail: 'a game day has paused their writes' };
   const signals = getSignalsFromProbes(regions, { datastore, now });
+  const pause = listWritePauses(storedState).find(({ region }) => region === signals.primary);
+  if (pause) return evaluateAvailability(getPauseSignals(pause, pause.region));
   const successor = findUnreadableSuccessor(regions);
   if (successor) return evaluateAvailability({ ...signals, localRegion: signals.primary, successor });
   const probeAvailability = evaluateAvailability(signals);
@@ -75,6 +80,13 @@ export const isPausedByGameDay = ({ regions, readAt }: StoredState): boolean =>
   regions.some(({ incident }) => {
     const { gameDayPause: pause, intent } = valueOrUndefined(incident) ?? {};
     return pause !== undefined && isGameDayPausing(pause, readAt) && (intent?.publishedAt ?? '') < pause.since;
+  });
+
+/** Lists the pauses that Regions hold on their own clusters. */
+export const listWritePauses = ({ regions, readAt }: StoredState): readonly (WritePause & { region: Region })[] =>
+  regions.flatMap(({ region, incident }) => {
+    const pause = findActivePause(valueOrUndefined(incident) ?? {}, readAt);
+    return pause ? [{ ...pause, region }] : [];
   });
 
 /**

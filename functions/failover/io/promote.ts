@@ -16,6 +16,7 @@ import { attempt } from '../../shared/call-result.ts';
 import { isRejectedCall, isSafeToRetry } from '../../shared/errors.ts';
 import { formatTime } from '../../shared/time.ts';
 import { readRegionParameter } from '../../state/io/read-published.ts';
+import { endPauseForRun, type PausePorts } from '../../state/io/write-pause.ts';
 import { createLock } from '../../state/lock.ts';
 import { chooseRunEpoch } from '../../state/next-epoch.ts';
 import type { Observation } from '../../state/observation.ts';
@@ -25,7 +26,7 @@ import {
   listPublishedHosts,
 } from '../../state/published-parameter.ts';
 
-type PromotionPorts = Pick<Ports, 'clock' | 'journal' | 'parameters' | 'topology'>;
+type PromotionPorts = PausePorts & Pick<Ports, 'parameters' | 'topology'>;
 
 interface PromotionDecision {
   readonly kind: 'promote' | 'switchover' | 'adopt';
@@ -36,6 +37,8 @@ interface PromotionDecision {
   readonly approval?: ApprovalRequest | undefined;
   /** The fence that pauses writes during the call. */
   readonly fence?: Fence;
+  /** Runs once the call has been recorded. If it rejects, the call is not sent. */
+  readonly beforeCall?: () => Promise<void>;
 }
 
 /**
@@ -71,7 +74,13 @@ export const promoteOnce = async (ports: PromotionPorts, decision: PromotionDeci
   };
   if (!(await ports.journal.accept(name, intent, approval)))
     throw new ClaimLost(`epoch ${epoch.counter} of ${name} was taken by another run`);
+  // The new epoch is in the journal, so `Reconcile` will not pause this Region again.
+  await endPauseForRun(ports, observation);
   if (!isPromotion(intent)) return intent;
+  await decision.beforeCall?.().catch(async (error: unknown) => {
+    await ports.journal.recordProgress(name, epoch, { refusedAt: ports.clock.now().toISOString() });
+    throw error;
+  });
   // Recording the call may have taken so long that the evidence is now too old. `CheckPromotion` will then find that
   // the recorded call had no effect.
   requireFreshEvidence(evidence, ports.clock.now());

@@ -25,6 +25,7 @@ import { acceptsWrites } from '../../state/local-region.ts';
 import { type ClientAlarm, type DatastoreContext, getDatastore, type Observation } from '../../state/observation.ts';
 import { findLocalMember, getSinglePrimary, isStandalone } from '../../state/roles.ts';
 import type { CheckedParameter } from '../../state/targets.ts';
+import { findActivePause } from '../../state/write-pause.ts';
 import type { CallResult, GroupView, MemberView } from '../../views.ts';
 import { withDemotions } from './read-demotions.ts';
 
@@ -88,7 +89,7 @@ export const observeDatastore = async (ports: EvidencePorts, scope: ObservationS
     member,
     purpose === 'outage' ? queryOutsideObservers(ports, scope) : undefined,
     readPublished(ports, scope, localParameter),
-    checkCaches(ports, scope, { member, localGroup, parameter: checkedParameter, incident: incidentRead }),
+    checkCaches(ports, scope, { member, localGroup, parameter: checkedParameter, incident: incidentRead, readFrom }),
     journal.readProbe(name),
     purpose === 'publication' ? undefined : journal.readReconcile(name),
     incidentRead,
@@ -190,6 +191,7 @@ interface LocalReads {
   readonly localGroup: Promise<CallResult<GroupView>>;
   readonly parameter: Promise<CheckedParameter | undefined>;
   readonly incident: Promise<Incident>;
+  readonly readFrom: number;
 }
 
 /** Reads this Region's cache, and writes through the locally published primary endpoint as clients do. */
@@ -201,24 +203,30 @@ const checkCaches = async (
   const resolve = listNamesToResolve(datastore);
   if (purpose === 'dns')
     return attemptOrUnknown(() => ports.functions.touchCache(name, { datastore: name, resolve: [...(resolve ?? [])] }));
-  const [member, group, parameter] = await Promise.all([local.member, local.localGroup, local.parameter]);
+  const [member, group, parameter, incident] = await Promise.all([
+    local.member,
+    local.localGroup,
+    local.parameter,
+    local.incident,
+  ]);
   const view = valueOrUndefined(group);
   const localMember = valueOrUndefined(member);
   const isPrimary =
     (view !== undefined && getSinglePrimary(view) === localRegion) ||
     (localMember !== undefined && isStandalone(localMember));
   const mayBeAhead =
-    view?.status === 'modifying' &&
-    mayViewBeLagging(view, getLatestIntent(await local.incident), ports.clock.now().getTime());
-  const canary = (purpose === 'publication' && isPrimary) || mayBeAhead;
+    view?.status === 'modifying' && mayViewBeLagging(view, getLatestIntent(incident), ports.clock.now().getTime());
+  const isPaused = findActivePause(incident, local.readFrom) !== undefined;
+  const canary = !isPaused && ((purpose === 'publication' && isPrimary) || mayBeAhead);
+  // The canary goes to the same primary, so a second write is not needed.
+  const skipsWrite = parameter?.primaryRegion === localRegion && (isPaused || (canary && purpose === 'publication'));
   return touchCaches(ports, {
     localRegion,
     name,
     datastore,
     member: valueOrUndefined(member),
     canary,
-    // The canary goes to the same primary, so a second write is not needed.
-    parameter: canary && purpose === 'publication' && parameter?.primaryRegion === localRegion ? undefined : parameter,
+    parameter: skipsWrite ? undefined : parameter,
     resolve,
   });
 };

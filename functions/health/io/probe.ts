@@ -14,8 +14,10 @@ import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts'
 import { recordAddress, verifyPublishedParameter } from '../../state/io/check-published.ts';
 import { readRegionParameter } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
+import { resumeReplicas } from '../../state/io/write-pause.ts';
 import type { DatastoreContext } from '../../state/observation.ts';
 import { findLocalMember, getReportedPrimary, isStandalone } from '../../state/roles.ts';
+import { findActivePause, hasNewReplica, hasNoResponse, hasSilentShard } from '../../state/write-pause.ts';
 import type { CallResult, GroupView, MemberView } from '../../views.ts';
 import { type CheckTrigger, isDuplicateCheck, updateQueueState } from '../check-times.ts';
 import { toFailedWrite } from '../failed-write.ts';
@@ -58,7 +60,7 @@ export const checkOnce = async (
   const localMember = valueOrUndefined(member);
   const role = toProbeRole(findLocalMember(valueOrUndefined(group), target)?.role, localMember);
   const mayBePrimary = role === 'unknown' ? group.outcome !== 'answered' : role === 'PRIMARY' && !localMember;
-  const [{ touchResult, failedWrite }] = await Promise.all([
+  const [{ touchResult, failedWrite, isPaused }] = await Promise.all([
     checkCaches(ports, target, { role, localMember }),
     mayBePrimary && writeHeartbeatIfPublished(ports, target, member),
     role === 'PRIMARY' && recordAddress(ports, { name, region: localRegion, member: localMember }),
@@ -66,6 +68,7 @@ export const checkOnce = async (
   const readAt = clock.now().getTime();
   const previousState = await stateRead;
   if (previousState.outcome !== 'answered') throw new Error(`the journal cannot be read: ${previousState.detail}`);
+  if (hasNewReplica(previousState.value, touchResult)) await resumeReplicas(ports, target, localMember);
   if (isDuplicateCheck(previousState.value, trigger)) return { failingSince: undefined, isCutOff: false };
   const intervalMs = getProbeIntervalMs(datastore);
   const state = applyCheckResult(previousState.value, {
@@ -105,7 +108,7 @@ export const checkOnce = async (
     ].map((value) => ({ ...value, highResolution }));
     meter.record(values, dimensions);
   }
-  const probeFailure = findProbeFailureReason(role, touchResult);
+  const probeFailure = isPaused ? undefined : findProbeFailureReason(role, touchResult);
   if (probeFailure !== undefined) ports.log.warn('check saw nothing', { datastore: name, reason: probeFailure });
   if (probeFailure === undefined || (await isProbeFailureReported(ports, name)))
     meter.count(metrics.probeRan, dimensions);
@@ -159,7 +162,7 @@ const checkCaches = async (
   ports: CheckPorts,
   { localRegion, name, datastore }: DatastoreContext,
   { role, localMember }: { role: ProbeMemory['role']; localMember: MemberView | undefined },
-): Promise<{ touchResult: CallResult<TouchResponse> } & Pick<ProbeMemory, 'failedWrite'>> => {
+): Promise<{ touchResult: CallResult<TouchResponse>; isPaused?: true } & Pick<ProbeMemory, 'failedWrite'>> => {
   const parameter =
     role === 'SECONDARY'
       ? valueOrUndefined(await readRegionParameter(ports, { region: localRegion, name }))
@@ -173,7 +176,19 @@ const checkCaches = async (
     parameter: parameter && (await verifyPublishedParameter(ports, { name, datastore, parameter, storesHosts: true })),
   });
   const to = role === 'PRIMARY' ? localRegion : parameter?.primaryRegion;
+  // The journal is read only after a write has hung, so that a healthy check costs nothing more.
+  const { local, remote } = valueOrUndefined(touchResult) ?? {};
+  const hasHung = role === 'PRIMARY' ? hasSilentShard(local?.shards) : hasNoResponse(remote);
+  if (to === localRegion && hasHung && (await isWritePaused(ports, name))) {
+    const readOnlyResult = await touchCaches(ports, { localRegion, name, datastore, member: localMember });
+    return { touchResult: readOnlyResult, isPaused: true };
+  }
   return { touchResult, failedWrite: toFailedWrite(valueOrUndefined(touchResult), { role, to }) };
+};
+
+const isWritePaused = async ({ clock, journal }: CheckPorts, name: string): Promise<boolean> => {
+  const incident = valueOrUndefined(await attemptOrUnknown(() => journal.readIncident(name)));
+  return incident !== undefined && findActivePause(incident, clock.now().getTime()) !== undefined;
 };
 
 /**

@@ -7,6 +7,7 @@ import { readByRegion } from '../../state/io/by-region.ts';
 import { hasNetworkPath } from '../../state/io/touch-caches.ts';
 import type { Demotion, Observation } from '../../state/observation.ts';
 import { buildLocalTarget } from '../../state/targets.ts';
+import { getObservedPause } from '../../state/write-pause.ts';
 import { evaluateDemotion, getRejoinedRegion, mayStillBePrimary } from '../demotion.ts';
 
 type DemotionPorts = Pick<Ports, 'functions' | 'secrets' | 'topology'>;
@@ -25,9 +26,13 @@ export const withDemotions = async (ports: DemotionPorts, observation: Observati
 
 const queryNodes = async (
   { functions, secrets, topology }: DemotionPorts,
-  { localRegion, name, datastore, member: localMember }: Observation,
+  observation: Observation,
   region: Region,
 ): Promise<Demotion> => {
+  const { localRegion, name, datastore, member: localMember } = observation;
+  const pause = region === localRegion ? getObservedPause(observation) : undefined;
+  // A paused node is still a primary, and would accept its waiting writes as soon as the pause ended.
+  if (pause) return { writable: pause.nodes.map(({ shard }) => shard), isDone: false };
   const member = valueOrUndefined(
     region === localRegion ? localMember : await topology.readMember(region, getReplicationGroupId(datastore, region)),
   );

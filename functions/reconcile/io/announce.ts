@@ -8,6 +8,7 @@ import { valueOrUndefined } from '../../shared/call-result.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import { acceptsWrites, getAnnouncement } from '../../state/local-region.ts';
 import { isPublishedByOrigin } from '../../state/successor.ts';
+import { getObservedPause } from '../../state/write-pause.ts';
 import type { PlannedPass, ReconcilePorts } from '../pass.ts';
 import { getFencingEpoch } from '../replaced.ts';
 import { findKeyToSeparatedCluster, mayOverwriteKey } from '../wrong-key.ts';
@@ -20,7 +21,7 @@ export const announceSuccessor = async (ports: ReconcilePorts, pass: PlannedPass
   const { observation } = pass;
   const { localRegion, name, datastore, localParameter, probe } = observation;
   const published = getFencingEpoch(pass);
-  if (!published) return getAnnouncement(observation.touchResult)?.epoch;
+  if (!published || getObservedPause(observation)) return getAnnouncement(observation.touchResult)?.epoch;
   const member = valueOrUndefined(observation.member);
   // A Region's cache may recover before its ElastiCache API. In that case, only the parameter has the cache's address.
   const isMemberUnreadable = !member && localParameter?.primaryRegion === localRegion;

@@ -1,7 +1,7 @@
 import { PlanChanged } from '../../contract/errors.ts';
 import type { SwitchoverEvidence } from '../../contract/evidence.ts';
 import type { CacheAddress, Fence, FencedShard, FenceRequest, FenceResponse } from '../../contract/fence.ts';
-import { maxLeaseMs } from '../../contract/fence.ts';
+import { longLeaseMs, maxLeaseMs } from '../../contract/fence.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Target } from '../../contract/touch.ts';
@@ -182,17 +182,23 @@ const recordBaseline = (readings: readonly FencedShard[]): Pick<Fence, 'shards' 
 };
 
 /** Extends the write pause. If the old primary has become a replica, its waiting clients are released instead. */
-export const renewFence = async (ports: FencePorts, context: DatastoreContext, fence: Fence): Promise<Fence> => {
+export const renewFence = (ports: FencePorts, context: DatastoreContext, fence: Fence): Promise<Fence> =>
+  sendRenewal(ports, context, { fence, act: 'renew', until: getLeaseEnd(ports) });
+
+/**
+ * Extends the pause until the old primary's `Reconcile` can take it over, in case this Region loses contact after its
+ * call. A Region on 0.9.0 rejects the request, and keeps the short lease.
+ */
+export const extendFence = (ports: FencePorts, context: DatastoreContext, fence: Fence): Promise<Fence> =>
+  sendRenewal(ports, context, { fence, act: 'extend', until: ports.clock.now().getTime() + longLeaseMs });
+
+const sendRenewal = async (
+  ports: FencePorts,
+  context: DatastoreContext,
+  { fence, act, until }: { fence: Fence; act: 'renew' | 'extend'; until: number },
+): Promise<Fence> => {
   const { region, at, mark, changes } = fence;
-  const until = getLeaseEnd(ports);
-  const result = await invokeFence(ports, context, {
-    region,
-    at,
-    mark,
-    act: 'renew',
-    until,
-    ...(changes && { count: true }),
-  });
+  const result = await invokeFence(ports, context, { region, at, mark, act, until, ...(changes && { count: true }) });
   return applyRenewal(fence, result, { now: ports.clock.now(), until });
 };
 

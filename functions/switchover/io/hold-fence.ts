@@ -1,3 +1,4 @@
+import { PlanChanged } from '../../contract/errors.ts';
 import type { Fence } from '../../contract/fence.ts';
 import { fromStoredFence, type Intent } from '../../contract/journal.ts';
 import type { RunState } from '../../contract/run-state.ts';
@@ -9,7 +10,7 @@ import { listLocalShards } from '../../state/local-region.ts';
 import type { DatastoreContext } from '../../state/observation.ts';
 import type { CallResult } from '../../views.ts';
 import type { FencePorts } from './fence.ts';
-import { lowerFence, renewFence } from './fence.ts';
+import { extendFence, lowerFence, renewFence } from './fence.ts';
 
 type HoldFencePorts = FencePorts & Pick<Ports, 'journal' | 'log'>;
 
@@ -21,7 +22,8 @@ interface FencedCallResult {
 interface FencedCall {
   readonly subject: DatastoreContext;
   readonly raised: Fence;
-  readonly call: () => Promise<Intent>;
+  /** Must call `beforeCall` immediately before ElastiCache, and no earlier. Until then, a lost run costs only 15 s. */
+  readonly call: (beforeCall: () => Promise<void>) => Promise<Intent>;
 }
 
 /** The interval between fence renewals while waiting for ElastiCache to respond. */
@@ -38,15 +40,26 @@ export const callWhileFenced = async (
 ): Promise<FencedCallResult> => {
   let fence = initialFence;
   let isFinished = false;
+  // A renewal and the extension may overlap, and neither may undo what the other has found.
+  const update = async (renew: typeof renewFence): Promise<void> => {
+    const renewed = await renew(ports, context, fence);
+    const findings = fence.broken === undefined ? renewed : { ...renewed, ...fence };
+    fence = { ...findings, until: Math.max(fence.until, renewed.until) };
+  };
   const keepRenewing = async (): Promise<void> => {
     await ports.clock.sleep(renewalIntervalMs);
     if (isFinished) return;
-    fence = await renewFence(ports, context, fence);
+    await update(renewFence);
     return keepRenewing();
+  };
+  const extend = async (): Promise<void> => {
+    await update(extendFence);
+    if (fence.hasLapsed)
+      throw new PlanChanged(`the switchover stopped before its call. FenceUnavailable: ${fence.broken}`);
   };
   void keepRenewing();
   try {
-    return { intent: await call(), fence };
+    return { intent: await call(extend), fence };
   } catch (error) {
     const intent = callHadNoEffect(error) ? undefined : await findRecordedCall(ports, context, fence);
     if (intent) {
@@ -70,7 +83,7 @@ const findRecordedCall = async (
   { mark }: Fence,
 ): Promise<Intent | undefined> => {
   const { intent } = await journal.readIncident(name);
-  return intent?.fence?.mark === mark ? intent : undefined;
+  return intent?.fence?.mark === mark && !intent.refusedAt ? intent : undefined;
 };
 
 /** Publishing takes less time than this, after which `VerifyCutover` renews the fence. */

@@ -1,4 +1,5 @@
 import type { Entry } from '../../history.ts';
+import type { RunRecord } from '../checker.ts';
 import {
   asObject,
   findClusterRegion,

@@ -91,6 +91,8 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
         ],
       })),
 
+    pause: () => hooks.around('functions.pause', () => ({ nodes: [] })),
+
     warmFence: () => hooks.around('functions.warmFence', () => {}),
 
     touchCache: (_, { local, remote, control, resolve }) =>

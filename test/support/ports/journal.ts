@@ -60,6 +60,10 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
     recordPause: async (datastore, gameDayPause) => {
       await change('recordPause', datastore, (before) => ({ ...before, gameDayPause }));
     },
+    updateWritePause: (datastore, { from, to }) =>
+      change('updateWritePause', datastore, ({ writePause, ...before }) =>
+        !writePause || writePause.until === from?.until ? { ...before, ...(to && { writePause: to }) } : undefined,
+      ),
     release: (datastore, owner) =>
       change('release', datastore, ({ claim, ...before }) => (!claim || claim.owner === owner ? before : undefined)),
     accept: (datastore, intent, approval) =>
