@@ -358,6 +358,8 @@ export const ReconcileMemory = z.object({
   successor: Successor.optional().catch(undefined),
   /** The other Regions that may act as a primary. See reconcile/two-primaries.ts. A stored item may lack it. */
   undemoted: z.array(Region).optional().catch(undefined),
+  /** The Regions that have reported themselves as secondaries since this Region became the primary. */
+  secondaries: z.array(Region).optional().catch(undefined),
   /** Never written or used. An item stored by 0.4.0 to 0.9.0 may have it. */
   datingSeenAt: z.record(z.string(), z.number()).optional().catch(undefined),
   /** Previously published endpoints, oldest first. A DNS record that points to one of them is recognised as ours. */

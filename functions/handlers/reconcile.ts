@@ -29,6 +29,7 @@ import { sendTestPage } from '../paging/io/test-page.ts';
 import { buildReconcileFailingPage } from '../paging/pages/unavailable.ts';
 import { buildPrimaryRow } from '../paging/primary-row.ts';
 import { repeatMs } from '../problems/active-alerts.ts';
+import { triggerReconcile } from '../publication/io/trigger-reconcile.ts';
 import { observe } from '../reconcile/io/observe.ts';
 import { logPageFailure } from '../reconcile/io/page-outage.ts';
 import { reconcileDatastore } from '../reconcile/io/reconcile.ts';
@@ -63,8 +64,12 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     const passRecorded = recordReconcilePass(ports, name);
     let wasAvailable = false;
     try {
-      const observeNow = () => observe(ports, { ...pass, failureStreak });
-      const observed = (await reviewPause(ports, pass, await observeNow())) ?? (await observeNow());
+      const observed = await reviewPause(ports, pass, await observe(ports, { ...pass, failureStreak }));
+      if (!observed) {
+        // This pass sent no test write, so another must find out what the cluster does now.
+        await triggerReconcile(ports, { regions: [settings.region], follow: true, datastore: name });
+        return 'resumed';
+      }
       const { availability } = observed.assessment.health;
       const { successor } = observed.assessment.evidence;
       wasAvailable = availability.state === 'served';

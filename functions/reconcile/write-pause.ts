@@ -64,16 +64,35 @@ export const findLocalAddress = (observation: Observation): CacheAddress | undef
 export const findCutover = (pass: PassView, nodes: readonly NodeState[]): Cutover | undefined =>
   findReplacement(pass) ?? findSwitchover(pass.observation, nodes);
 
-/** After a separation of either cluster, this one is never demoted and keeps its data. */
+/** Lists the Regions that have reported themselves as secondaries since this Region became the primary. */
+export const listFormerSecondaries = ({ observation, state }: PassView): Region[] => {
+  const role = getSelfReportedRole(observation, observation.localRegion);
+  return [...observation.groups.keys()].filter(
+    (region) =>
+      role !== 'SECONDARY' &&
+      (state?.secondaries?.includes(region) ||
+        (role === 'PRIMARY' && getSelfReportedRole(observation, region) === 'SECONDARY')),
+  );
+};
+
+/**
+ * A higher epoch alone does not show which cluster ElastiCache keeps. An operator can publish an old primary that was
+ * never demoted, and after a separation both clusters keep their data.
+ */
 const findReplacement = (pass: PassView): Cutover | undefined => {
   const { observation } = pass;
   const epoch = getFencingEpoch(pass);
   if (!epoch || isLocalStandalone(observation)) return undefined;
+  const wasPromotedLater =
+    getSelfReportedRole(observation, observation.localRegion) === 'SECONDARY' ||
+    listFormerSecondaries(pass).includes(epoch.region);
   const successorView = valueOrUndefined(observation.groups.get(epoch.region));
   const isSeparated =
     valueOrUndefined(observation.published.get(epoch.region))?.separated === true ||
     (successorView !== undefined && !findLocalMember(successorView, observation));
-  return isSeparated ? undefined : { reason: 'replaced', to: epoch.region, cutover: formatEpoch(epoch) };
+  return wasPromotedLater && !isSeparated
+    ? { reason: 'replaced', to: epoch.region, cutover: formatEpoch(epoch) }
+    : undefined;
 };
 
 /**

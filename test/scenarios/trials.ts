@@ -70,6 +70,7 @@ export const trials: readonly Scenario[] = [
       ...{ ...usual, promotionGranted: 'both ways', pauseStopsReplication: true, stoppedOffsetIsStill: true },
       ...{ writableSeconds: 20, rolesShownSeconds: 45, modifyingSeconds: 70, otherRegionSeconds: 15 },
       clusterSecondaryReads: null,
+      longPausedNodeStays: null,
     },
     says: /Acknowledged the failover as ada.*This page requires no action.*writes are accepted +2\d s +40 s +differs/s,
   }),
@@ -85,6 +86,14 @@ export const trials: readonly Scenario[] = [
       says: /is set to approve for this outage.*Approved as ada/s,
     },
   ),
+  trial('long-pause', 'holds its approval back until writes have been paused for ten minutes.', {
+    shape: 'default',
+    gameDays: 'long',
+    arrange: () => {},
+    status: 0,
+    answers: { ...usual, longPausedNodeStays: true },
+    says: /an outage of 600 to 720 s.*This outage lasts ten minutes.*Approved as ada/s,
+  }),
   trial('replication-goes-on', 'reports that a pause does not stop replication.', {
     arrange: ({ caches }) => Object.assign(caches.behaviour, { pausedSecondary: 'goes-on' }),
     status: 1,

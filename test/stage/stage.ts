@@ -117,8 +117,8 @@ export interface Scenario {
   readonly channels?: boolean;
   /** Lets functions share roles and log groups, as `gdf init` does. */
   readonly compact?: true;
-  /** Allows game days, also with an outage, as the shape `game-days` does. */
-  readonly gameDays?: true;
+  /** Allows game days, also with an outage, as the shape `game-days` does. `long`: for twelve minutes. */
+  readonly gameDays?: true | 'long';
   /** Every datastore and cache lists one ECS service, `production/web`, in each of its Regions. */
   readonly ecsServices?: true;
   /** Nothing has a DNS record. */

@@ -2,6 +2,7 @@ import { parameters } from '../../../functions/aws/parameters.ts';
 import type { Datastore } from '../../../functions/contract/config.ts';
 import { DeployedSettings, settingsVariable } from '../../../functions/contract/deployed-settings.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import { type Fence, maxLeaseMs } from '../../../functions/contract/fence.ts';
 import { type GameDay, GameDayState, type SimulatedOutage } from '../../../functions/contract/game-day.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { parseJson } from '../../../functions/contract/parse-json.ts';
@@ -44,6 +45,8 @@ interface Operator {
    * others.
    */
   readonly approval: 'ask' | 'give' | 'leave';
+  /** gdf does not respond until writes have been paused for this long. */
+  readonly minPauseMs?: number | undefined;
 }
 
 /**
@@ -65,10 +68,11 @@ export const handleGameDayOutage = (session: Session, operator: Operator) => {
   const onStep = ({ kind, state, payload }: Step): void => {
     if (kind !== 'left' || state !== 'HoldOutage') return;
     const { day, movedAway } = parseLenient(GameDayState, payload) ?? {};
-    const { call, givenUp, promotingSince, askedAt } = movedAway?.held ?? {};
+    const { call, givenUp, promotingSince, askedAt, fence } = movedAway?.held ?? {};
     if (!day) return;
+    const isDue = !operator.minPauseMs || (fence !== undefined && getPausedMs(fence) >= operator.minPauseMs);
     if (call ?? givenUp ?? promotingSince) cancellation.abort();
-    else if (askedAt && operator.approval !== 'leave')
+    else if (askedAt && isDue && operator.approval !== 'leave')
       pendingResponse ??= listPendingApprovals(session, { name: day.datastore, regions: [day.away] }).then(
         ({ open: [pendingApproval], readErrors: [failure] }) =>
           pendingApproval
@@ -85,6 +89,9 @@ export const handleGameDayOutage = (session: Session, operator: Operator) => {
   };
   return { onStep, finish };
 };
+
+/** How long a fence had lasted at its last renewal, on its own Region's clock. */
+export const getPausedMs = ({ raisedAt, until }: Fence): number => until - maxLeaseMs - Date.parse(raisedAt);
 
 /** Never rejects, because the game day continues and anyone else can respond. */
 const approve = async (

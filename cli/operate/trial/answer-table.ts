@@ -11,6 +11,7 @@ const assumptions: Assumptions = {
   promotionGranted: ['IAM allows the promotion call', 'both ways'],
   pauseIsProven: ['a write pause can be verified', true],
   pausedNodeStays: ['ElastiCache keeps a paused node', true],
+  longPausedNodeStays: ['it does so for ten minutes', true],
   oldNodesGoOn: ["the old primary's nodes keep running", true],
   secondaryRole: ['the role that a secondary reports', 'replica'],
   clusterSecondaryReads: ['a secondary in cluster mode serves reads', true],

@@ -5,6 +5,8 @@ import type { Region } from '../../../functions/contract/region.ts';
 import { getLastPromotionCheck, type RunState } from '../../../functions/contract/run-state.ts';
 import { parseDeniedAction } from '../../../functions/shared/denial.ts';
 import { getCaughtErrorMessage } from '../../../functions/shared/errors.ts';
+import { minuteMs } from '../../../functions/shared/time.ts';
+import { getPausedMs } from '../game-day/game-day-outage.ts';
 import type { Sample } from './watch-group.ts';
 
 /** The observations from a trial, even if it did not finish. */
@@ -28,6 +30,7 @@ export interface TrialResults {
   readonly promotionGranted: 'both ways' | 'one way' | 'no' | null;
   readonly pauseIsProven: boolean | null;
   readonly pausedNodeStays: boolean | null;
+  readonly longPausedNodeStays: boolean | null;
   readonly oldNodesGoOn: boolean | null;
   readonly secondaryRole: 'replica' | 'master' | null;
   readonly clusterSecondaryReads: true | null;
@@ -55,6 +58,7 @@ export const deriveTrialResults = (observations: TrialObservations): TrialResult
     promotionGranted: evaluatePermission(runs),
     pauseIsProven: evaluateFence('Count'),
     pausedNodeStays: evaluateFence('Replaced'),
+    longPausedNodeStays: evaluateLongPause(outage?.held?.fence),
     oldNodesGoOn: evaluateFence('Restarted'),
     secondaryRole: reportsMaster ? 'master' : wasFenceVerified ? 'replica' : null,
     // A fence is established only after its marker has been read on every shard of the secondary.
@@ -64,6 +68,17 @@ export const deriveTrialResults = (observations: TrialObservations): TrialResult
     writableSeconds: runs.map(getWritableSeconds).find((seconds) => seconds !== null) ?? null,
     ...measureTimes(observations),
   };
+};
+
+/** A replaced primary may be paused for this long, or longer. AWS does not document what ElastiCache does then. */
+export const longPauseMs = 10 * minuteMs;
+
+/** The `outageLimit` in seconds that leaves time for the approval after such a pause. */
+export const longPauseLimit = 720;
+
+const evaluateLongPause = (fence: Fence | undefined): boolean | null => {
+  if (fence?.brokenBy === 'Replaced') return false;
+  return (fence !== undefined && fence.broken === undefined && getPausedMs(fence) >= longPauseMs) || null;
 };
 
 const getLastFence = (state: RunState): Fence | undefined =>

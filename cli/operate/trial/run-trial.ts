@@ -14,7 +14,7 @@ import type { Line } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { readOutageLimit } from '../game-day/game-day-outage.ts';
 import { formatTrialResults } from './answer-table.ts';
-import { deriveTrialResults } from './answers.ts';
+import { deriveTrialResults, longPauseLimit, longPauseMs } from './answers.ts';
 import { type Findings, runPreflightChecks, runTrialSteps, type Trial } from './steps.ts';
 import { watchGroup } from './watch-group.ts';
 
@@ -77,9 +77,10 @@ const resolveWritableFile = (fileName: string): string => {
 
 const formatWarningLines = ({ name, home, standby, limit, datastore }: Trial): readonly Line[] => [
   `The trial moves ${name} from ${home} to ${standby} and back, twice.`,
-  'It takes about 20 minutes, and writes pause four times:',
+  `It takes about ${limit >= longPauseLimit ? 30 : 20} minutes, and writes pause four times:`,
   '  three times for a promotion, which can take a minute or two',
-  `  once for an outage of ${datastore.policy.persistence} to ${limit} s, and the promotion after it`,
+  `  once for an outage of ${limit >= longPauseLimit ? longPauseMs / 1000 : datastore.policy.persistence} to ${limit} s, and the promotion after it`,
+  ...(limit >= longPauseLimit ? [] : [`To test a pause of ten minutes too, set gameDays.outageLimit to ${longPauseLimit} or more.`]),
   { text: 'Stopping a game day execution can lose writes. Ctrl-C stops only gdf.', style: 'warn' },
 ];
 

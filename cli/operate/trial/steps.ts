@@ -21,6 +21,7 @@ import { type FinishedRun, type Request, runWorkflow, type Workflow } from '../.
 import { failoverWorkflow } from '../failover/move-primary.ts';
 import { handleGameDayOutage } from '../game-day/game-day-outage.ts';
 import { gameDayWorkflow } from '../game-day/run-game-day.ts';
+import { longPauseLimit, longPauseMs } from './answers.ts';
 import { withApprovalRequired } from './require-approval.ts';
 import type { watchGroup } from './watch-group.ts';
 
@@ -115,7 +116,9 @@ export const runTrialSteps = async (
 
   printHeading(4, 'a game day with an outage');
   await waitUntilAvailable(session, watcher);
-  const { onStep, finish } = handleGameDayOutage(session, { requestedBy, approval: yes ? 'give' : 'ask' });
+  const minPauseMs = limit >= longPauseLimit ? longPauseMs : undefined;
+  if (minPauseMs) terminal.printMessage('This outage lasts ten minutes. Do not approve the failover when it pages you: gdf shows the request afterwards.');
+  const { onStep, finish } = handleGameDayOutage(session, { requestedBy, approval: yes ? 'give' : 'ask', minPauseMs });
   const approvalOptions = {
     name,
     region: targetRegion,

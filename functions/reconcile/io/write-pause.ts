@@ -1,5 +1,6 @@
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { NodeState, PauseLimit, WritePause } from '../../contract/write-pause.ts';
+import { assessObservation } from '../../health/assess-observation.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import { isSameEpoch } from '../../shared/epoch.ts';
 import { getEffectiveAutomation, mayAct } from '../../state/automation-switch.ts';
@@ -23,7 +24,7 @@ import {
 
 /**
  * Renews or ends the pause that this Region holds. Returns the pass with the renewed record, or undefined if writes
- * were resumed. The caller must then observe again, because no test write was sent.
+ * were resumed.
  */
 export const reviewPause = async (
   ports: ReconcilePorts,
@@ -72,7 +73,10 @@ export const startPause = async <T extends ObservedPass>(
   if (result.outcome !== 'answered')
     ports.log.warn('could not record the write pause', { datastore: pass.name, reason: result.detail });
   const writePause = valueOrUndefined(result);
-  return writePause ? withPause(observed, writePause) : observed;
+  if (!writePause) return observed;
+  // The pages must blame the pause, and not the cache, for a test write that has hung.
+  const pausedPass = withPause(observed, writePause);
+  return { ...pausedPass, assessment: assessObservation(pausedPass.observation, observed.state) };
 };
 
 /** The polling interval and deadline within a pass, as in `await-regions.ts`. */
@@ -197,7 +201,7 @@ const acceptsTestWrite = async (
   if (member?.role !== 'PRIMARY') return false;
   const target = buildLocalTarget(member, {
     access: datastore.access,
-    credentials: await secrets.credentials(name, region),
+    credentials: secrets.getCached?.(name) ?? (await secrets.credentials(name, region)),
   });
   const delegateRegion = hasNetworkPath(datastore, { from: localRegion, to: region }) ? undefined : region;
   const response =

@@ -19,7 +19,8 @@ export const invokePause = async (
   { at: { host, port, cluster }, nodes, ...request }: PauseCall,
 ): Promise<PauseResponse> => {
   const result = await attemptOrUnknown(async () => {
-    const credentials = await secrets.credentials(name, localRegion);
+    // The caller's check has just used the cached credentials, and has read them again if they failed.
+    const credentials = secrets.getCached?.(name) ?? (await secrets.credentials(name, localRegion));
     const { tls, ca } = access;
     const target = { host, port, cluster, tls, ...(ca && { ca }), ...(credentials && { credentials }) };
     const identities = nodes.map(({ process, stream }) => ({ process, stream }));

@@ -115,14 +115,14 @@ test('the change count stays constant behind a fence, rises with a write, and is
   const { port, client } = await server();
   await client.set('expiring', '1', 'PX', 200);
   const { changes } = await fence(port, 'raise', { leaseMs: 15_000, count: true });
-  expect(changes).toMatchObject({ count: 2 });
+  expect(changes).toMatchObject({ count: 3 });
   await eventually(async () => (await client.get('expiring')) === null);
   expect(await fence(port, 'renew', { count: true })).toMatchObject({ changes });
   expect(await fence(port, 'renew')).not.toHaveProperty('changes');
 
   await client.client('UNPAUSE');
   await client.set('behind', '1');
-  expect((await fence(port, 'renew', { count: true })).changes?.count).toBeGreaterThan(2);
+  expect((await fence(port, 'renew', { count: true })).changes?.count).toBeGreaterThan(3);
 });
 
 test('a fence expires automatically, and a late request does not raise one', async () => {
@@ -158,6 +158,27 @@ test.each([
       refusal,
     });
   expect(await client.del('any')).toBe(0);
+});
+
+test('a renewal lowers the fence once waiting writes fill a tenth of the memory, and does not raise it again', async () => {
+  const { port, client } = await server({ directives: ['--maxmemory', '50mb'] });
+  const writer = client.duplicate();
+  stops.push(() => writer.disconnect());
+  await fence(port, 'raise', { leaseMs: 15_000 });
+  expect(await fence(port, 'extend', { leaseMs: 150_000 })).not.toHaveProperty('refusal');
+
+  const writes = Promise.all(Array.from({ length: 12 }, () => writer.set('big', 'x'.repeat(2 ** 19))));
+  await eventually(async () => (await fence(port, 'renew')).refusal === 'PAUSEMEMORY');
+  await writes;
+  expect(await fence(port, 'renew', { leaseMs: 15_000 })).toMatchObject({ marked: false });
+  expect(await client.set('after', '1')).toBe('OK');
+});
+
+test('no fence is raised while half of the connections are in use', async () => {
+  const { port, client } = await server({ directives: ['--maxclients', '4'] });
+  for (const act of ['try', 'raise'] as const)
+    expect(await fence(port, act)).toMatchObject({ marked: false, refusal: 'PAUSECLIENTS' });
+  expect(await client.set('after', '1')).toBe('OK');
 });
 
 test('the Redis user of docs/deploy.md has every permission that TouchCache needs', async () => {

@@ -130,7 +130,7 @@ export interface Setting {
   readonly takeover?: true | { readonly endpoint: string };
   readonly channels?: boolean;
   readonly compact?: true | undefined;
-  readonly gameDays?: true;
+  readonly gameDays?: true | 'long';
   /** Every datastore and cache lists `webService` in each of its Regions. */
   readonly ecsServices?: true;
   /** Nothing has a DNS record. Datastores have no client alarm either, because some of its clients follow that record. */
@@ -310,6 +310,6 @@ const datastoreOf = (
     profile,
     plainParameters: shape === 'plain',
     announcePrimary: shape !== 'plain',
-    ...((shape === 'game-days' || gameDays) && { gameDays: { home: home.region, outageLimit } }),
+    ...((shape === 'game-days' || gameDays) && { gameDays: { home: home.region, outageLimit: gameDays === 'long' ? 720 : outageLimit } }),
   };
 };

@@ -42,9 +42,6 @@ export class Node {
   changes = 0;
   /** The node's replication source. Undefined for a node that accepts writes. */
   follows: 'own-primary' | Cluster | undefined;
-  /** The memory that the data uses, and the connections that the model does not open. Only a test changes these. */
-  dataBytes = 2 ** 26;
-  idleClients = 0;
   /** The read commands since the last sample. */
   reads = 0;
   /** The last three hours, which is as long as the simulated CloudWatch keeps them. */
@@ -132,9 +129,9 @@ export class Node {
     else action();
   }
 
-  /** The bytes in use. A server buffers what its waiting clients send. */
+  /** The bytes in use, at 1 KiB for each key. A server also buffers each waiting write. */
   get usedMemory(): number {
-    return this.dataBytes + this.#held.length * 100;
+    return (this.data.size + this.#held.length) * 1024;
   }
 
   /** Accepts an ElastiCache test write, which does not leave a key. Returns false if the write would hang. */

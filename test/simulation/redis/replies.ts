@@ -38,11 +38,11 @@ export const serverSection = ({ id, starts, ailments }: Node): string =>
 
 /** The part of `INFO memory` that limits a pause. */
 export const memorySection = ({ usedMemory }: Node): string =>
-  ['# Memory', `used_memory:${usedMemory}`, `maxmemory:${2 ** 30}`, ''].join('\r\n');
+  ['# Memory', `used_memory:${usedMemory}`, `maxmemory:${2 ** 26}`, ''].join('\r\n');
 
 /** The part of `INFO clients` that limits a pause. */
-export const clientsSection = ({ connections, idleClients }: Node): string =>
-  ['# Clients', `connected_clients:${connections.size + idleClients}`, 'maxclients:65000', ''].join('\r\n');
+export const clientsSection = ({ connections }: Node): string =>
+  ['# Clients', `connected_clients:${connections.size}`, 'maxclients:65000', ''].join('\r\n');
 
 /** The part of `INFO persistence` that counts changes. */
 export const persistenceSection = ({ changes }: Node): string =>
