@@ -167,8 +167,10 @@ export interface BackupPorts extends Ports {
   readonly snapshots: Snapshots;
 }
 
-/** Selects the CloudWatch metrics of a cluster in this Region. */
+/** Selects the CloudWatch metrics of a cluster. */
 export interface NodeQuery {
+  /** Defaults to this Region. */
+  readonly region?: string;
   readonly id: string;
   /** Empty for a serverless cache. */
   readonly nodes: readonly string[];
