@@ -35,7 +35,7 @@ export const restore = command('restore', {
   )
   .addOption(
     new Option('--fresh', 'take a new backup, restore it, and move the clients, for example to larger nodes').conflicts(
-      ['backup', 'clusterId', 'existing', 'accept', 'keepClients', 'test'],
+      ['backup', 'clusterId', 'existing', 'keepClients', 'test'],
     ),
   )
   .option('--node-type <type>', 'use a different node type, such as cache.r7g.xlarge')
@@ -43,7 +43,7 @@ export const restore = command('restore', {
   .option('--existing', 'move clients to an existing cluster, without copying any data')
   .option(
     '--accept',
-    'with --existing: proceed even if the data in that cluster may be incomplete, stale or corrupt, or its network is isolated',
+    'with --existing: proceed even if the data in that cluster may be incomplete, stale or corrupt, or its network is isolated; with --fresh: keep writing, and lose the writes after the backup',
   )
   .option('--test', 'restore to a temporary cluster, verify it, and measure the duration; AWS charges for its nodes')
   .addOption(createReasonOption())

@@ -4,6 +4,7 @@ import { Execution } from './execution.ts';
 import { Manifest } from './manifest.ts';
 import { Instant, Region } from './region.ts';
 import { CaughtError } from './run-state.ts';
+import { WriteCount } from './write-count.ts';
 
 /** The request that starts a backup. */
 export const BackupRequest = z.strictObject({
@@ -24,6 +25,8 @@ export const BackupRequest = z.strictObject({
    * the node.
    */
   fromPrimary: z.boolean().optional(),
+  /** For a move: takes the snapshot only if no client is writing, and counts the writes from then on. */
+  writersStopped: z.boolean().optional(),
 });
 
 /** The contents of the cache when the backup began. */
@@ -53,6 +56,9 @@ export const Backup = z
     refusal: z.string().optional(),
     /** The reason that the cluster can never be backed up. The hourly check reports it, so the run does not. */
     unsupported: z.string().optional(),
+    /** With `writersStopped`: when the baseline was written, or else why it was not. */
+    baselineAt: Instant.optional(),
+    writes: WriteCount.optional(),
     /** The ID of the cluster that clients use, if it does not exist and its outage has an open incident. */
     deletedCluster: z.string().optional(),
     /**
@@ -118,6 +124,8 @@ export const BackupReport = z.strictObject({
   dataFrom: Instant.optional(),
   keys: z.number().int().optional(),
   removed: z.array(z.string()),
+  /** Set if the backup for a move was skipped, because clients are writing or their writes cannot be counted. */
+  writes: WriteCount.optional(),
   closedAt: Instant,
 });
 export type BackupReport = z.infer<typeof BackupReport>;

@@ -57,6 +57,8 @@ export const redisKeys = {
   canary: (tag: string, token: string): string => `failover:canary:${token}:{${tag}}`,
   /** A fence's marker. Each run uses a separate key, so that it cannot mistake another run's marker for its own. */
   fence: (tag: string, mark: string): string => `failover:fence:${mark}:{${tag}}`,
+  /** The shard's count of write commands at the start of a move. */
+  baseline: (tag: string): string => `failover:baseline:{${tag}}`,
   /** The published epoch, for clients. There is one key for the whole cache, on the shard that owns its slot. */
   primary: 'failover:primary',
 } as const;

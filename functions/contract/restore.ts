@@ -8,6 +8,7 @@ import { PublishedEndpoint } from './published-endpoint.ts';
 import { Instant, Region } from './region.ts';
 import { LastTests, RestoreFinding, TestMeasurements } from './restore-checks.ts';
 import { CaughtError } from './run-state.ts';
+import { WriteCount } from './write-count.ts';
 
 /** The request that starts a restore. */
 export const RestoreRequest = z.strictObject({
@@ -30,6 +31,8 @@ export const RestoreRequest = z.strictObject({
    * them, or is in an isolated network.
    */
   accept: z.boolean().optional(),
+  /** With `existing`: moves the clients only if their cluster has provably received no writes since the backup. */
+  writersStopped: z.boolean().optional(),
   /** Creates the cluster without moving the clients. */
   keepClients: z.boolean().optional(),
   /** Restores into a temporary cluster that is deleted afterwards, and does not publish anything. */
@@ -145,6 +148,8 @@ export const StartedRestore = RestoreRequest.extend({
   notes: z.array(z.string()),
   /** The problems that a dry run found with the restore's prerequisites. They never block a real run. */
   findings: z.array(RestoreFinding).optional(),
+  /** For a dry run: the writes that a move would leave behind, or has left behind. */
+  writes: WriteCount.optional(),
   /** The latest test that passed. It indicates how long ElastiCache may take. */
   lastPass: LastTests.shape.passed,
   /** The Region that currently serves clients, if any. */
@@ -210,6 +215,8 @@ export const CachePublishResult = z.strictObject({
   refusal: z.string().optional(),
   /** With `held`: the contents of each cluster. */
   notes: z.array(z.string()).optional(),
+  /** With `held`: why a request with `writersStopped` may lose writes. */
+  writes: WriteCount.optional(),
   record: PublishedEndpoint.optional(),
   degraded: z.array(z.string()),
 });
@@ -297,6 +304,8 @@ export const RestoreReport = z.strictObject({
       }),
     )
     .optional(),
+  /** The writes to the cluster that a move leaves, as a dry run or a held cutover has counted them. */
+  writes: WriteCount.optional(),
   measured: TestMeasurements.optional(),
   degraded: z.array(z.string()),
   openedAt: Instant,

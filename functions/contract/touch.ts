@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { Cluster } from './backup-clusters.ts';
 import { Epoch } from './epoch.ts';
 import { Region } from './region.ts';
+import { BaselineAction, ShardBaseline } from './write-count.ts';
 
 /** The credentials for one cache, which the caller reads and passes in the invocation. Never logged. */
 const Credentials = z.strictObject({ username: z.string().optional(), password: z.string() });
@@ -47,6 +48,8 @@ export const TouchRequest = z.strictObject({
    * proves nothing. A restore test also uses this to check a serverless cache's reader port.
    */
   control: z.strictObject({ host: z.string(), port: z.number().int() }).optional(),
+  /** A cluster whose write commands a move counts. */
+  baseline: z.strictObject({ target: Target, action: BaselineAction }).optional(),
   /** Names to resolve from inside this network, where private hosted zones apply. */
   resolve: z.array(z.string()).optional(),
 });
@@ -169,6 +172,8 @@ export const TouchResponse = z.strictObject({
     })
     .optional(),
   control: z.strictObject({ reach: Reachability }).optional(),
+  /** Has either all shards or a failure. */
+  baseline: z.strictObject({ shards: z.array(ShardBaseline).optional(), failure: z.string().optional() }).optional(),
   names: z.array(DnsLookup).optional(),
   /** The same as in `RegionInfo`. Only present in the response to a request with an empty list of names. */
   datesMoves: z.boolean().optional(),

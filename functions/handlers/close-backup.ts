@@ -3,6 +3,7 @@ import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backup-ports.ts';
 import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-rejected.ts';
 import { getBackupRecoveries, getBackupRecovery } from '../backups/recoveries.ts';
+import { describeMissingBaseline } from '../backups/restore/write-count.ts';
 import { formatBackupSummary } from '../backups/summary.ts';
 import { buildBackupPage } from '../backups/take/backup-page.ts';
 import { withFailureAdvice } from '../backups/take/failure-advice.ts';
@@ -85,6 +86,8 @@ const buildBackupReport = (
     };
   if (backup.refusal !== undefined) return { ...base, outcome: 'failed', reason: backup.refusal };
   if (backup.unsupported !== undefined) return { ...base, outcome: 'skipped', reason: backup.unsupported };
+  if (backup.writes)
+    return { ...base, outcome: 'skipped', reason: describeMissingBaseline(backup.writes), writes: backup.writes };
   if (snapshot?.isSkipped)
     return {
       ...base,

@@ -8,6 +8,7 @@ import type { LocalCache } from '../backups/cache-entry.ts';
 import { getBackedUpCache } from '../backups/cache-entry.ts';
 import { getIdIfSpare } from '../backups/clusters.ts';
 import { sumShardContents } from '../backups/contents.ts';
+import { startCounting } from '../backups/io/count-writes.ts';
 import { evaluateCacheParameters, readRegionClusters, resolveRecord } from '../backups/io/publish.ts';
 import { findCutoverHistory, recoverLostParameter } from '../backups/io/recover-parameter.ts';
 import { touchCluster } from '../backups/io/touch-cluster.ts';
@@ -66,6 +67,8 @@ export const openBackup =
     const { cache: requestedName, scheduledAt, accept = false, afterMove } = parsed.data;
     const [name = requestedName] = findDatastoreBackup(config, requestedName) ?? [];
     const cache = getBackedUpCache(config, name);
+    if (parsed.data.writersStopped && findBackedUpDatastore(config, cache) !== undefined)
+      throw new InvalidRequest(`writersStopped: ${requestedName} is a datastore's backup, which moves no clients`);
     if (cache.replicationGroups[localRegion] === undefined)
       throw new InvalidRequest(`cache: ${name} has no cluster in ${localRegion}`);
 
@@ -76,6 +79,8 @@ export const openBackup =
     const now = ports.clock.now();
     // Half the interval, so that at most one scheduled run waits while another is using the cluster.
     const skipAt = new Date(now.getTime() + parseIntervalMs(cache.every) / 2).toISOString();
+    const cacheEntry = { localRegion, name, cache };
+    const located = await readSource(ports, settings, cacheEntry);
     return {
       cache: name,
       name: buildBackupName(name, backupTime),
@@ -85,9 +90,24 @@ export const openBackup =
       execution,
       openedAt: now.toISOString(),
       ...(scheduledAt !== undefined && !accept && { skipAt }),
-      ...(await readSource(ports, settings, { localRegion, name, cache })),
+      ...(parsed.data.writersStopped && located.source
+        ? await withBaseline(ports, cacheEntry, located.source)
+        : located),
     };
   };
+
+/** A move's snapshot is worth nothing to it without a baseline. */
+const withBaseline = async (
+  ports: HandlerPorts,
+  cacheEntry: LocalCache,
+  source: NonNullable<Backup['source']>,
+): Promise<Pick<Backup, 'source' | 'baselineAt' | 'writes'>> => {
+  const writes = await startCounting(ports, cacheEntry, {
+    region: cacheEntry.localRegion,
+    id: source.replicationGroupId,
+  });
+  return writes.outcome === 'none' ? { source, baselineAt: ports.clock.now().toISOString() } : { writes };
+};
 
 /**
  * Returns the cluster to back up, or the reason that no Region can create a backup. Empty if the other Region creates

@@ -119,7 +119,18 @@ export const openRestore =
   };
 
 const validateRequest = (
-  { cache: name, backup, empty, clusterId, nodeType, existing, accept, keepClients, test }: RestoreRequest,
+  {
+    cache: name,
+    backup,
+    empty,
+    clusterId,
+    nodeType,
+    existing,
+    accept,
+    writersStopped,
+    keepClients,
+    test,
+  }: RestoreRequest,
   { cache, region, execution }: { cache: BackedUpCache; region: string; execution: string },
 ): void => {
   if (cache.replicationGroups[region] === undefined)
@@ -130,9 +141,9 @@ const validateRequest = (
     );
   if (nodeType !== undefined && !getKindTraits(cache).hasNodes)
     throw new InvalidRequest(`nodeType: ${name} is serverless and has no nodes; omit this option`);
-  if (accept && !existing)
+  if ((accept || writersStopped) && !existing)
     throw new InvalidRequest(
-      'accept: this option applies only to an existing cluster; add "existing": true, or omit it',
+      `${accept ? 'accept' : 'writersStopped'}: this option applies only to an existing cluster; add "existing": true, or omit it`,
     );
   if (keepClients && existing) throw new InvalidRequest('keepClients: "existing" moves the clients; omit one of them');
   const [conflictingOption] = Object.entries({ backup, existing, test }).find(([, value]) => value) ?? [];

@@ -8,7 +8,7 @@ import { type Invocation, step } from '../middleware/step.ts';
 import { withPartTimeout } from '../redis/connections.ts';
 import type { ConnectionContext } from '../redis/on-every-shard.ts';
 import { cacheNetwork } from '../redis/real-network.ts';
-import { probeLocalCache, probeRemoteCache, resolveName } from '../redis/touch-cache.ts';
+import { probeLocalCache, probeRemoteCache, resolveName, touchBaselines } from '../redis/touch-cache.ts';
 import { classifyCacheFailure } from '../shared/redis-errors.ts';
 
 /**
@@ -19,17 +19,21 @@ import { classifyCacheFailure } from '../shared/redis-errors.ts';
 export const touchCache =
   (context: ConnectionContext, { region, config }: Settings) =>
   async (request: TouchRequest, { requestId }: Invocation): Promise<TouchResponse> => {
-    const { local, remote, control, resolve } = request;
+    const { local, remote, baseline, control, resolve } = request;
     const now = context.clock.now;
+    const cache = config.backups?.[request.datastore];
     // This kind of cache has the heartbeat only for its backups. No caller may mistake it for data.
-    const { requiresRestoreTest: omitsHeartbeat } = getKindTraits({ ...config.backups?.[request.datastore] });
-    const [localResult, remoteResult, controlResult, names] = await Promise.all([
+    const { requiresRestoreTest: omitsHeartbeat, hasNodes } = getKindTraits({ ...cache });
+    const mayHaveBaseline = cache !== undefined && hasNodes;
+    const [localResult, remoteResult, baselineResult, controlResult, names] = await Promise.all([
       local &&
         probeLocalCache(context, {
           target: local.target,
-          task: { ...local, omitsHeartbeat, token: `${region}:${requestId}`, now },
+          task: { ...local, omitsHeartbeat, mayHaveBaseline, token: `${region}:${requestId}`, now },
         }),
-      remote && probeRemoteCache(context, { target: remote.target, token: `${region}:${requestId}:remote` }),
+      remote &&
+        probeRemoteCache(context, { target: remote.target, mayHaveBaseline, token: `${region}:${requestId}:remote` }),
+      baseline && touchBaselines(context, baseline),
       control && checkControlTarget(context, control),
       resolve && Promise.all(resolve.map((name) => resolveName(context, name))),
     ]);
@@ -43,6 +47,7 @@ export const touchCache =
       seenAt: now().getTime(),
       ...(localResult && { local: { ...localResult, ...omittedMembers } }),
       ...(remoteResult && { remote: { ...remoteResult, ...omittedMembers } }),
+      ...(baselineResult && { baseline: baselineResult }),
       ...(controlResult && { control: controlResult }),
       ...(names && { names }),
       ...(resolve?.length === 0 && { datesMoves: true }),

@@ -38,10 +38,3 @@ const readKey = async (node: CacheConnection): Promise<Announcement | undefined>
     return errorCode === 'MOVED' || errorCode === 'ASK' ? undefined : { refusal: errorCode };
   }
 };
-
-/** Whether the key exists on this shard, regardless of its value. */
-export const hasAnnouncementKey = (node: CacheConnection): Promise<boolean> =>
-  readValue(node, redisKeys.primary).then(
-    (value) => value !== null,
-    () => false,
-  );

@@ -6,8 +6,10 @@ import type { CacheConnection } from '../middleware/cache-network.ts';
 import { getReplyCodeOrThrow } from '../shared/redis-errors.ts';
 import { parseReplicationInfo, parseRoleReply, timestampKey } from '../shared/replication-info.ts';
 import { dayMs, minuteMs } from '../shared/time.ts';
-import { announceOnShard, hasAnnouncementKey } from './announce.ts';
+import { announceOnShard } from './announce.ts';
+import { hasOwnBaseline } from './baseline.ts';
 import { readValue } from './garbled-values.ts';
+import { queueWrite } from './queue-write.ts';
 
 const canaryTtlMs = minuteMs;
 
@@ -19,6 +21,8 @@ export interface ShardTask {
   readonly passive?: boolean | undefined;
   /** Excludes the heartbeat from `keys`. */
   readonly omitsHeartbeat?: boolean;
+  /** A move may be counting the cache's writes. */
+  readonly mayHaveBaseline?: boolean;
   readonly announce?: 'read' | Epoch | undefined;
   /** Unique to this part of this request, so that concurrent requests never read each other's canary. */
   readonly token: string;
@@ -50,13 +54,14 @@ export const readShard = async (
     });
 
   // ElastiCache closes a connection that writes to a replica, so the canary comes last.
-  const [info, value, keys, keyspace, announcement, wrote] = await Promise.all([
+  const [info, value, keys, keyspace, hasBaseline, announcement, wrote] = await Promise.all([
     resultOrUndefined(node.call('INFO', 'replication')),
     resultOrUndefined(readValue(node, redisKeys.heartbeat(tag))),
     resultOrUndefined(node.call('DBSIZE')),
     resultOrUndefined(node.call('INFO', 'keyspace')),
+    task.mayHaveBaseline && hasKey(node, redisKeys.baseline(tag)),
     task.announce && announceOnShard(node, task.announce),
-    task.canary ? resultOrUndefined(writeCanary(node, { tag, token: task.token }), 'write') : undefined,
+    task.canary ? resultOrUndefined(writeCanary(node, { ...task, tag }), 'write') : undefined,
   ]);
   const replication =
     typeof info === 'string' ? parseReplicationInfo(info) : parseRoleReply(await resultOrUndefined(node.call('ROLE')));
@@ -73,7 +78,8 @@ export const readShard = async (
     (sum, database) => sum + (database.number === 0 ? 0 : database.keys),
     0,
   );
-  const omittedKeys = task.omitsHeartbeat && typeof value === 'string' ? 1 : 0;
+  const baselines = hasBaseline ? 1 : 0;
+  const omittedKeys = baselines + (task.omitsHeartbeat && typeof value === 'string' ? 1 : 0);
   const countsHeartbeat = heartbeat !== undefined && !task.omitsHeartbeat;
   // A serverless cache has keys, but does not list any databases.
   const showsExpiry = typeof keyspace === 'string' && (databases.length > 0 || !keys);
@@ -84,7 +90,7 @@ export const readShard = async (
     ...(isCount(keys) &&
       (await countKeys(node, { total: Math.max(0, keys + keysInOtherDatabases - omittedKeys), countsHeartbeat }))),
     ...(announcement && { announcement }),
-    ...(task.count && showsExpiry && summariseExpiry(databases)),
+    ...(task.count && showsExpiry && summariseExpiry(databases, baselines)),
     ...(task.canary && { wrote: wrote === true }),
     ...(task.beat && { beat: heartbeatReply === 'OK' }),
     ...(errorCode && { refusal: errorCode }),
@@ -106,29 +112,14 @@ export const readShardPassively: typeof readShard = async (node, { tag, task, ge
     String(keyspace).startsWith('# Keyspace') && !task.omitsHeartbeat
       ? parseKeyspace(keyspace).reduce((sum, database) => sum + database.keys, 0)
       : await node.call('DBSIZE');
-  const refusal = task.canary && (await queueCanary(node, { tag, token: task.token }).catch(getErrorCode));
-  return { shard: tag, role: 'unknown', ...(isCount(keys) && { keys }), ...(refusal && { wrote: false, refusal }) };
-};
-
-/**
- * A full or read-only server rejects a write when it is queued, but counts it only when it is executed. Does nothing if
- * the user may not start a transaction.
- */
-const queueCanary = async (
-  node: CacheConnection,
-  { tag, token }: { tag: string; token: string },
-): Promise<undefined> => {
-  if ((await node.call('MULTI').catch(getReplyCodeOrThrow)) !== 'OK') return;
-  await Promise.all([
-    node.call('SET', redisKeys.canary(tag, token), token, 'PX', canaryTtlMs),
-    // Closing the connection discards the transaction too.
-    node.call('DISCARD').catch(() => undefined),
-  ]);
+  const reply = task.canary && (await queueWrite(node, redisKeys.canary(tag, task.token)).catch(getErrorCode));
+  const rejection = typeof reply === 'string' && { wrote: false, refusal: reply };
+  return { shard: tag, role: 'unknown', ...(isCount(keys) && { keys }), ...rejection };
 };
 
 /**
  * The most keys that a shard without client data can have: the heartbeat, ElastiCache's timestamp and the key that
- * identifies the primary.
+ * identifies the primary. A move's baseline is never counted.
  */
 const maxInternalKeys = 3;
 
@@ -140,11 +131,18 @@ const countKeys = async (
   node: CacheConnection,
   { total, countsHeartbeat }: { readonly total: number; readonly countsHeartbeat: boolean },
 ): Promise<Pick<ShardReading, 'keys' | 'lacksTimestamp'>> => {
-  const keys = total > 0 && total <= maxInternalKeys && (await hasAnnouncementKey(node)) ? total - 1 : total;
+  const keys = total > 0 && total <= maxInternalKeys && (await hasKey(node, redisKeys.primary)) ? total - 1 : total;
   const lacksTimestamp =
     keys === 2 || (keys === 1 && !countsHeartbeat) ? await isAbsent(node, timestampKey) : undefined;
   return { keys, ...(lacksTimestamp !== undefined && { lacksTimestamp }) };
 };
+
+/** Whether the key exists on this shard, regardless of its value. */
+const hasKey = (node: CacheConnection, key: string): Promise<boolean> =>
+  readValue(node, key).then(
+    (value) => value !== null,
+    () => false,
+  );
 
 /** Undefined if the key cannot be read. The access string or its hash slot may prevent that on a healthy shard. */
 const isAbsent = (node: CacheConnection, key: string): Promise<boolean | undefined> =>
@@ -156,12 +154,16 @@ const isAbsent = (node: CacheConnection, key: string): Promise<boolean | undefin
 /**
  * Returns true if the written value was read back. The key is deleted immediately so that only user keys are counted,
  * because a replica whose primary is gone would keep an expired key. If the deletion is rejected, the key expires.
+ *
+ * While a move counts the node's writes, the write is only queued. Subtracting it would fail whenever checks overlap.
  */
 export const writeCanary = async (
   node: CacheConnection,
-  { tag, token }: { tag: string; token: string },
+  { tag, token, mayHaveBaseline }: Pick<ShardTask, 'token' | 'mayHaveBaseline'> & { readonly tag: string },
 ): Promise<boolean> => {
   const key = redisKeys.canary(tag, token);
+  const isCounted = mayHaveBaseline && (await hasOwnBaseline(node, tag).catch(getReplyCodeOrThrow)) === true;
+  if (isCounted && (await queueWrite(node, key))) return true;
   const [, storedValue] = await Promise.all([
     node.call('SET', key, token, 'PX', canaryTtlMs),
     node.call('GET', key),
@@ -189,10 +191,14 @@ const parseKeyspace = (info: unknown): readonly Database[] =>
 
 const keyspaceLine = /^db(\d{1,5}):keys=(\d{1,12}),expires=(\d{1,12}),avg_ttl=(\d{1,15})/gm;
 
-const summariseExpiry = (databases: readonly Database[]): Pick<ShardReading, 'expiring' | 'averageTtlMs'> => {
+const summariseExpiry = (
+  databases: readonly Database[],
+  baselines: number,
+): Pick<ShardReading, 'expiring' | 'averageTtlMs'> => {
   const expiring = databases.reduce((sum, database) => sum + database.expiring, 0);
   const ttl = databases.reduce((sum, database) => sum + database.expiring * database.averageTtlMs, 0);
-  return { expiring, averageTtlMs: expiring === 0 ? 0 : Math.round(ttl / expiring) };
+  const counted = Math.max(0, expiring - baselines);
+  return { expiring: counted, averageTtlMs: counted === 0 ? 0 : Math.round(ttl / expiring) };
 };
 
 /**

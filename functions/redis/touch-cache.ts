@@ -1,6 +1,7 @@
-import type { DnsLookup, ShardReading, Target, TouchResponse } from '../contract/touch.ts';
+import type { DnsLookup, ShardReading, Target, TouchRequest, TouchResponse } from '../contract/touch.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { type CacheFailure, indicatesWriteOutage } from '../shared/redis-errors.ts';
+import { touchBaseline } from './baseline.ts';
 import { withPartTimeout } from './connections.ts';
 import { type ConnectionContext, describeShardFailures, runOnAllShards, summariseTimeouts } from './on-every-shard.ts';
 import type { ShardTask } from './read-shard.ts';
@@ -36,10 +37,10 @@ const toUnreadableShard = (shard: string, failure: CacheFailure | undefined): Sh
 /** Writes a canary to every shard of the published primary, through the address that clients use. Never rejects. */
 export const probeRemoteCache = async (
   context: ConnectionContext,
-  { target, token }: { target: Target; token: string },
+  { target, ...task }: Pick<ShardTask, 'token' | 'mayHaveBaseline'> & { readonly target: Target },
 ): Promise<NonNullable<TouchResponse['remote']>> => {
   const { results, ...outcome } = await runOnAllShards(context, target, (node, tag) =>
-    writeCanary(node, { tag, token }),
+    writeCanary(node, { ...task, tag }),
   );
   const errorCode = results.find(({ failure }) => failure?.refusal)?.failure?.refusal;
   const code = results.find(({ failure }) => failure?.code)?.failure?.code;
@@ -56,6 +57,17 @@ export const probeRemoteCache = async (
     ...(errorCode && { refusal: errorCode }),
     ...describeShardFailures(results),
   };
+};
+
+/** Reads, writes or deletes the baseline of every shard. Never rejects. */
+export const touchBaselines = async (
+  context: ConnectionContext,
+  { target, action }: NonNullable<TouchRequest['baseline']>,
+): Promise<NonNullable<TouchResponse['baseline']>> => {
+  const { results } = await runOnAllShards(context, target, (node, tag) => touchBaseline(node, { tag, action }));
+  const shards = results.flatMap(({ value }) => value ?? []);
+  if (shards.length > 0 && shards.length === results.length) return { shards };
+  return { failure: describeShardFailures(results).detail ?? 'it has no shards' };
 };
 
 /** NXDOMAIN and an empty answer. Any other failure proves nothing, in particular SERVFAIL or a timeout. */

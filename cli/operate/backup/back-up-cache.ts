@@ -112,7 +112,9 @@ export const runBackup = async (
   const report = parseLenient(BackupReport, firstRun.output);
   if (report?.dataFrom === undefined) return firstRun;
   const { backup, manifest } = getBackupState(firstRun);
-  const startedAt = Date.parse(backup?.execution.startedAt ?? report.closedAt);
+  const startedAt = backup?.baselineAt
+    ? Date.parse(backup.baselineAt) - clockSkewMs
+    : Date.parse(backup?.execution.startedAt ?? report.closedAt);
   if (Date.parse(report.dataFrom) >= startedAt && !(run.workflow.isFresh && manifest?.fromReplica)) return firstRun;
   log(`Another run had already started ${report.backup}, so it may be missing the last writes. Taking a new backup.`);
   const nextMinute = startedAt - (startedAt % minuteMs) + minuteMs;

@@ -9,11 +9,12 @@ import { UsageError } from '../../output/usage-error.ts';
 import { runToEnd } from '../../runs/run-to-end.ts';
 import { maxConcurrentMoves } from '../failover/plan-promotion.ts';
 import { restoreWorkflow } from '../restore/restore-cache.ts';
-import { buildRestoreInput } from '../restore-fresh/steps.ts';
+import { buildRestoreInput, toCutoverOptions } from '../restore-fresh/steps.ts';
 import { formatCause, type GroupMove, type MoveRow, statusSuggestion, withResults } from './move-row.ts';
 import type { PrintProgress } from './prepare.ts';
 import { isPublishedIn } from './read-endpoints.ts';
 import { switchOver } from './switch-over.ts';
+import { toUnprovenRow } from './write-lines.ts';
 
 /**
  * The datastores go first, so that a switchover that is denied causes no downtime. The backed-up caches follow as soon
@@ -121,13 +122,15 @@ const publish = async (
 ): Promise<MoveRow> => {
   const { name, move } = row;
   if (!move) return row;
-  const input = buildRestoreInput(move, { existing: true, accept: accepted.includes(name) || undefined });
+  const input = buildRestoreInput(move, { ...toCutoverOptions(move), accept: accepted.includes(name) || undefined });
   const run = await runToEnd(
     session,
     { region: request.region, request: input },
     { stateMachine: names.restore, pollMs },
   );
   const report = parseLenient(RestoreReport, run.end.output);
+  if (report?.writes)
+    return { ...row, ...toUnprovenRow(row, { request, writes: report.writes, prepared: move }), summary: 'not moved' };
   if (report?.outcome !== 'published') {
     const stopped = { ...row, cutover: report, ok: false, summary: 'not moved' };
     return report?.needsAccept

@@ -19,13 +19,13 @@ import {
   waitForClients,
 } from './clients.ts';
 import { type Cutover, cutOver, publishAll } from './cut-over.ts';
+import { checkForLateWrites } from './late-writes.ts';
 import { type GroupMove, isPlanned, type MoveRow, withResults } from './move-row.ts';
 import { checkAgain, type PrintProgress, prepareAll } from './prepare.ts';
 import { askToAccept } from './questions.ts';
 import { readLocations } from './read-endpoints.ts';
 import { rebuildMoveCommand } from './request.ts';
 import { describeCompletedMove, describeHeldMove, describePartialMove, type MoveEnd } from './result-lines.ts';
-import { readIsWrittenSince } from './writers.ts';
 
 /** Carries out a confirmed plan. No client moves until every new cluster is ready and every dry run has passed again. */
 export const execute = async (groupMove: GroupMove, plans: readonly MoveRow[]): Promise<MoveEnd> => {
@@ -145,21 +145,6 @@ const followClients = (
     suggestResuming(groupMove, 'The caches have moved, but clients may still be writing to the old clusters.'),
     () => waitForClients(groupMove, names),
   );
-};
-
-const uncheckedWritersNote =
-  'gdf could not check that the writers had stopped, because it got no SetTypeCmds data from CloudWatch since the backup.';
-
-/** CloudWatch is a minute or two behind, so the check before the cutover misses the latest writes. */
-const checkForLateWrites = async ({ session, request }: GroupMove, row: MoveRow): Promise<MoveRow> => {
-  const { move, copy, notes = [] } = row;
-  if (!request.writersStopped || !move || !copy) return row;
-  const isWritten = await readIsWrittenSince(session, move.from, copy.dataFrom);
-  if (isWritten === undefined) return { ...row, notes: [uncheckedWritersNote, ...notes] };
-  if (!isWritten) return row;
-  const loss = `CloudWatch shows writes to ${move.from.id} after its backup. They are not in ${move.to.id}, so copy what you need before you delete the old cluster.`;
-  const suggestions = [...(row.suggestions ?? []), ['To finish afterwards', rebuildMoveCommand(request)] as const];
-  return { ...row, ok: false, summary: 'moved, but writes were lost', notes: [loss, ...notes], suggestions };
 };
 
 const printHeading = (text: string): void => terminal.printMessage('', { text, style: 'strong' });

@@ -21,7 +21,7 @@ export interface GroupMove {
 /** A datastore or backed-up cache in a move. The row contains its plan at first, and its result later. */
 export interface MoveRow
   extends NoteSubject,
-    Pick<MoveResult, 'original'>,
+    Pick<MoveResult, 'original' | 'writes'>,
     Pick<BatchRow, 'ok' | 'summary' | 'hasWarnings' | 'page' | 'notes' | 'suggestions'> {
   /** `unchanged` means that it is already in the target Region, and `held` that it was blocked or was not started. */
   readonly outcome: 'planned' | 'unchanged' | 'held' | 'moved' | 'failed';
@@ -32,7 +32,7 @@ export interface MoveRow
   /** Set for a backed-up cache that is going to move. */
   readonly move?: MoveContext;
   /** Set for a backed-up cache that is already there, and has a cluster that clients do not use. */
-  readonly hasOldCluster?: boolean;
+  readonly earlierMove?: Pick<MoveContext, 'name' | 'state' | 'from' | 'to'> | undefined;
   /** The backup in its new cluster, once that cluster has been requested. */
   readonly copy?: FreshBackup;
   /** The latest dry run or run of the cutover to that cluster, once the cluster is ready. */

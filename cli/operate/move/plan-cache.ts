@@ -2,15 +2,14 @@ import type { Restores } from '../../../functions/backup-ports.ts';
 import { isWarning } from '../../../functions/backups/checks/findings.ts';
 import type { PreparedCluster } from '../../../functions/backups/situation/choose-slot.ts';
 import { findPreparedCluster } from '../../../functions/backups/situation/choose-slot.ts';
-import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
-import { toCleanupCommand } from '../../../functions/backups/situation/commands.ts';
 import { getValue } from '../../../functions/backups/situation/known.ts';
-import { getRegionFacts, getSlot, listSlots } from '../../../functions/backups/situation/situation.ts';
+import { getRegionFacts, listSlots } from '../../../functions/backups/situation/situation.ts';
 import { isInactive } from '../../../functions/backups/situation/slots.ts';
 import { describeSettingsToAdd } from '../../../functions/backups/situation/wording.ts';
 import { type Advice, advice, gdf } from '../../../functions/contract/advice.ts';
 import { mayHaveFixedHost } from '../../../functions/contract/fixed-host.ts';
 import type { Region } from '../../../functions/contract/region.ts';
+import type { WriteCount } from '../../../functions/contract/write-count.ts';
 import { newHostWarning } from '../../../functions/paging/lead/after-move.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import { formatDateTime } from '../../../functions/shared/time.ts';
@@ -24,6 +23,7 @@ import { followRun } from '../../runs/follow-run.ts';
 import { pollMs } from '../restore-batch/batch.ts';
 import type { NamedCache } from '../restore-batch/plan-batch.ts';
 import { listHostAdvice, listReuseWarnings } from '../restore-fresh/hosts.ts';
+import { findReasonNotCounted, suggestDiscarding } from '../restore-fresh/lossless.ts';
 import { resolveSourceAndTarget } from '../restore-fresh/move-cache.ts';
 import { listRestoreFacts, withConnectivityWarning } from '../restore-fresh/move-lines.ts';
 import { findOriginalToDelete, originalIdNotes } from '../restore-fresh/original-id.ts';
@@ -37,19 +37,14 @@ import {
   toStoppedRow,
   toUnchangedRow,
 } from './move-row.ts';
-import {
-  buildRetryCommand,
-  getReason,
-  type MoveRequest,
-  rebuildMoveCommand,
-  suggestStoppingWriters,
-} from './request.ts';
+import { buildRetryCommand, getReason, type MoveRequest, rebuildMoveCommand } from './request.ts';
+import { describeUncountedMove, suggestWaysPastWrites, toUnprovenRow } from './write-lines.ts';
 import { readIsWrittenSince } from './writers.ts';
 
 /** Determines what a plan does with a cluster that was restored for a move and has not been published. */
 export interface CopyOptions {
-  /** The backups that this command has restored, by cache. */
-  readonly ownBackups?: ReadonlyMap<string, string>;
+  /** The rows of the clusters that this command has restored. */
+  readonly ownRows?: readonly MoveRow[];
   /** The user wants new backups instead. */
   readonly ignoresEarlierCopies?: true;
 }
@@ -73,7 +68,7 @@ export const readSettledCache = async (
 export const planCache = async (
   { session, request }: GroupMove,
   cacheState: CacheState,
-  { ownBackups, ignoresEarlierCopies }: CopyOptions,
+  { ownRows, ignoresEarlierCopies }: CopyOptions,
 ): Promise<MoveRow> => {
   const [{ name, cache }, { region }] = [cacheState, request];
   const rowWithoutRun = findRowWithoutRun(cacheState, region);
@@ -94,15 +89,16 @@ export const planCache = async (
     return toBlockedRow(identify(move), `The backups in ${region} could not be listed.`);
   const prepared = findPreparedCluster(situation, region);
   // After a key loss, the cluster may be the last good copy, so nothing below may offer to discard it.
-  if (!prepared || situation.hasOpenKeyLoss) return planNewCluster(move);
+  if (!prepared || situation.hasOpenKeyLoss) return planNewCluster(move, request);
 
-  const isOwn = prepared.copy.backup === ownBackups?.get(name);
+  const own = ownRows?.find((row) => row.name === name && row.copy?.backup === prepared.copy.backup)?.move;
   const moveToPrepared = { ...move, to: { region, id: prepared.id } };
-  const objection = ignoresEarlierCopies
+  const row = ignoresEarlierCopies
     ? toDeclinedRow(moveToPrepared, request)
-    : await findWritesBlocker(moveToPrepared, { request, prepared, isOwn });
-  if (!objection) return planPreparedCluster(moveToPrepared, { prepared, isOwn });
-  return isOwn || cacheState.run || findClusterView(cacheState, move.to) ? objection : planNewCluster(move);
+    : await planPreparedCluster(moveToPrepared, { request, prepared, own });
+  const isUnusable = ignoresEarlierCopies ?? (!row.ok && row.writes !== undefined);
+  const isIdFree = !own && !cacheState.run && !findClusterView(cacheState, move.to);
+  return isUnusable && isIdFree ? planNewCluster(move, request) : row;
 };
 
 /** Returns the row of a cache that is already there, or that cannot even have a dry run. Pure. */
@@ -117,14 +113,15 @@ const findRowWithoutRun = (cacheState: CacheState, region: Region): MoveRow | un
       : toBlockedRow(identity, `No restore is configured in ${region}: ${describeSettingsToAdd(name, cache)}.`, []);
   if (run) return toBlockedRow(identity, `A restore is in progress in ${run.region}.`);
   if (findCacheOutage(cacheState)) return toBlockedRow(identity, 'It is not accepting writes.');
-  const hasOldCluster = toSituation(cacheState).slots.some(isInactive);
+  const [to, from] = [findCurrentCluster(cacheState), toSituation(cacheState).slots.find(isInactive)];
+  const earlierMove = from && to && { name, state: cacheState, from, to };
   // The command that moved the cache may have been interrupted before it named the host.
   const parameter = findActiveParameter(cacheState.regions);
   const notes =
-    hasOldCluster && parameter && parameter.epoch.counter > 1
+    earlierMove && parameter && parameter.epoch.counter > 1
       ? listHostAdvice(cache, { host: getTargetHost(parameter) })
       : [];
-  return { ...toUnchangedRow(identity), hasOldCluster, notes };
+  return { ...toUnchangedRow(identity), earlierMove, notes };
 };
 
 const identify = ({ name, from }: MoveContext): Pick<MoveRow, 'name' | 'kind' | 'from'> => ({
@@ -146,12 +143,14 @@ const toPlannedRow = (move: MoveContext): MoveRow => ({
   move,
 });
 
-const planNewCluster = async (move: MoveContext): Promise<MoveRow> => {
+const planNewCluster = async (move: MoveContext, { writersStopped }: MoveRequest): Promise<MoveRow> => {
   const result = findMoveBlocker(move, move.state) ?? (await dryRunRestore(move));
   if ('outcome' in result) return toStoppedRow(identify(move), withConnectivityWarning(move, result));
-  const row = toPlannedRow(move);
+  const reason = findReasonNotCounted(move, result.writes);
+  const row = toPlannedRow({ ...move, isCounted: writersStopped && reason === undefined });
   const original = findOriginalToDelete(move, move.state);
   const notes = [
+    ...(writersStopped && reason !== undefined ? [describeUncountedMove(reason)] : []),
     ...listRestoreFacts(result, move.state.now),
     ...(row.notes ?? []),
     ...(original ? originalIdNotes : []),
@@ -160,23 +159,28 @@ const planNewCluster = async (move: MoveContext): Promise<MoveRow> => {
 };
 
 interface FoundCluster {
+  readonly request: MoveRequest;
   readonly prepared: PreparedCluster;
-  /** This command has restored it. */
-  readonly isOwn: boolean;
+  /** The move with which this command has restored it. */
+  readonly own: MoveContext | undefined;
 }
 
-const planPreparedCluster = async (move: MoveContext, { prepared, isOwn }: FoundCluster): Promise<MoveRow> => {
+/** With `--writers-stopped`, a cluster that an earlier command has created is used only with a proof. */
+const planPreparedCluster = async (found: MoveContext, { request, prepared, own }: FoundCluster): Promise<MoveRow> => {
+  const move = { ...found, isCounted: own ? own.isCounted : request.writersStopped };
   const [{ run }, { copy, state, region }] = [move.state, prepared];
   const isRestoring = run?.region === region && run.asked.keepClients && run.asked.backup === copy.backup;
   const blocker = findMoveBlocker(move, isRestoring ? { ...move.state, run: undefined } : move.state);
   if (blocker) return toStoppedRow(identify(move), blocker);
-  const row = { ...toPlannedRow(move), copy };
+  const { run: dryRun, report } = await runRestore(move, 'dryRun', { existing: true, dryRun: true });
+  if (report?.outcome !== 'planned') return toStoppedRow(identify(move), toMoveResult(dryRun));
+  const writesBlocker = await findWritesBlocker(move, { request, dataFrom: copy.dataFrom, writes: report.writes });
+  if (writesBlocker) return writesBlocker;
+  const row = { ...toPlannedRow(move), copy, writes: report.writes };
   if (state === 'creating' || isRestoring) return { ...row, summary: 'being created' };
   // The cluster does not show whether the earlier run has warmed it up.
-  if (!isOwn && move.cache.restore[region]?.warmUp !== undefined) return { ...row, summary: 'needs its warm-up' };
-  const { run: dryRun, report } = await runRestore(move, 'dryRun', { existing: true, dryRun: true });
-  if (report?.outcome !== 'planned' || (report.obstacles.length > 0 && !report.needsAccept))
-    return toStoppedRow(identify(move), toMoveResult(dryRun));
+  if (!own && move.cache.restore[region]?.warmUp !== undefined) return { ...row, summary: 'needs its warm-up' };
+  if (report.obstacles.length > 0 && !report.needsAccept) return toStoppedRow(identify(move), toMoveResult(dryRun));
   const notes = [...report.obstacles.map(withFullStop), ...(row.notes ?? [])];
   return { ...row, cutover: report, hasWarnings: report.needsAccept, notes };
 };
@@ -187,37 +191,27 @@ const toDeclinedRow = (move: MoveContext, request: MoveRequest): MoveRow =>
     suggestDiscarding(move),
   ]);
 
-/**
- * `--writers-stopped` promises that nothing is lost. The user vouches for the duration of this command, but an older
- * copy needs evidence.
- */
+interface CopyEvidence {
+  readonly request: MoveRequest;
+  readonly dataFrom: string;
+  readonly writes: WriteCount | undefined;
+}
+
 const findWritesBlocker = async (
   move: MoveContext,
-  { request, prepared, isOwn }: FoundCluster & { readonly request: MoveRequest },
+  { request, dataFrom, writes }: CopyEvidence,
 ): Promise<MoveRow | undefined> => {
-  if (!request.writersStopped) return undefined;
-  const { dataFrom } = prepared.copy;
-  const isWritten = await readIsWrittenSince(move.session, move.from, dataFrom);
-  if (!(isWritten ?? !isOwn)) return undefined;
-  const finding = isWritten ? 'CloudWatch shows writes to' : 'CloudWatch has no SetTypeCmds data for';
-  return toBlockedRow(
-    identify(move),
-    `${move.to.id} has the data as of ${formatDateTime(dataFrom)}, and ${finding} ${move.from.id} since then.`,
-    [
-      [
-        'To move anyway, and lose any writes since the backups',
-        rebuildMoveCommand({ ...request, writersStopped: undefined, keepWriting: true }),
-      ],
-      suggestDiscarding(move),
-      suggestStoppingWriters(request),
-    ],
-  );
+  const { from, to, isCounted } = move;
+  if (isCounted) {
+    const count = writes ?? { outcome: 'unsupported', source: from, reason: `${to.region} has not been upgraded` };
+    return count.outcome === 'none'
+      ? undefined
+      : toUnprovenRow(identify(move), { request, writes: count, prepared: move });
+  }
+  if (!request.writersStopped || !(await readIsWrittenSince(move.session, from, dataFrom))) return undefined;
+  const cause = `${to.id} has the data as of ${formatDateTime(dataFrom)}, and CloudWatch shows writes to ${from.id} since then.`;
+  return toBlockedRow(identify(move), cause, suggestWaysPastWrites(request, move));
 };
-
-const suggestDiscarding = ({ session, state, to }: MoveContext): SuggestedCommand => [
-  'A new backup needs a free cluster ID. To free one',
-  toCleanupCommand(session, [getSlot(toSituation(state), to)]),
-];
 
 /** The cluster that clients leave keeps its ID, and a restore needs a free one. */
 const listWayBackWarnings = ({ cache, from: { region }, state }: MoveContext): readonly Advice[] => {

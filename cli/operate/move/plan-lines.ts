@@ -37,6 +37,7 @@ const describeMethod = ({ switchover, move }: MoveRow): string => {
 
 const describeLoss = ({ switchover, move, copy }: MoveRow, { writersStopped }: MoveRequest): string => {
   if (!move) return switchover && !switchover.execution ? 'nothing' : '-';
+  if (move.isCounted) return 'nothing';
   const start = copy ? formatCompactTime(copy.dataFrom, move.state.now.getTime()) : 'the backup';
   return `${writersStopped ? 'any writes' : 'writes'} after ${start}`;
 };
@@ -129,16 +130,16 @@ export const suggestStarting = (request: MoveRequest, rows: readonly MoveRow[]):
       ]
     : [['To start the move', rebuildMoveCommand(request)]];
 
-/** A cluster that an earlier command has created lacks any later writes. */
+/** A cluster that an earlier command has created may lack later writes. */
 const suggestLosingNothing = (request: MoveRequest, rows: readonly MoveRow[]): readonly SuggestedCommand[] => {
   const command = rebuildMoveCommand({ ...request, writersStopped: true });
-  const prepared = rows.flatMap(({ move, copy }) => (move && copy ? move : []));
-  const [first] = prepared;
+  const unproven = rows.flatMap(({ move, copy, writes }) => (move && copy && writes?.outcome !== 'none' ? move : []));
+  const [first] = unproven;
   if (!first) return [['To lose nothing, as a queue requires, stop your writers and run', command]];
-  const clusters = prepared.map(({ state, to }) => getSlot(toSituation(state), to));
+  const clusters = unproven.map(({ state, to }) => getSlot(toSituation(state), to));
   return [
-    ['To lose nothing, if your writers have been stopped since the backups', command],
-    ['If they have not, first delete the new clusters', toCleanupCommand(first.session, clusters)],
+    ['To lose nothing, first delete the new clusters', toCleanupCommand(first.session, clusters)],
+    ['Then stop your writers and run', command],
   ];
 };
 

@@ -20,7 +20,8 @@ import {
   withResults,
 } from './move-row.ts';
 import { planAll } from './plan-all.ts';
-import { suggestStoppingWriters } from './request.ts';
+import type { MoveRequest } from './request.ts';
+import { suggestWaysPastWrites, toUnprovenRow } from './write-lines.ts';
 import { waitUntilWritesStop } from './writers.ts';
 
 export type PrintProgress = (name: string, text: string) => void;
@@ -42,7 +43,7 @@ export const prepareAll = async (
   if (stillWritten.length > 0) return withResults(rows, stillWritten);
   const items = rows.flatMap(({ move, ...row }) => (move && !row.cutover ? { ...row, move } : []));
   const results = await mapThrottled(session, { items, ms: startIntervalMs }, async (row) => {
-    const result = await prepare(row, (text) => printProgress(row.name, text.trim()));
+    const result = await prepare(row, { request, print: (text) => printProgress(row.name, text.trim()) });
     printProgress(row.name, result.ok ? `${row.move.to.id} is ready` : `${result.summary}, so no cache will move`);
     return result;
   });
@@ -51,25 +52,27 @@ export const prepareAll = async (
 
 /**
  * Stopped tasks keep writing while they drain, and the later check cannot tell whether the writes in a backup's own
- * minute came before it. Returns the caches that still receive writes after the wait.
+ * minute came before it. Returns the caches that still receive writes after the wait. A counted move waits in its backup.
  */
 const waitForWriters = async (
   { session, request }: GroupMove,
   { rows, printProgress }: Preparation,
 ): Promise<readonly MoveRow[]> => {
-  const items = rows.flatMap(({ move, ...row }) => (move && !row.copy ? { row, source: move.from } : []));
+  const items = rows.flatMap(({ move, ...row }) =>
+    move && !move.isCounted && !row.copy ? { row, source: move.from } : [],
+  );
   const results = await mapThrottled(session, { items, ms: 100 }, async ({ row, source }) => {
     const onWait = (): void => printProgress(row.name, 'waiting for CloudWatch to show that the writes have stopped');
     return (await waitUntilWritesStop(session, source, onWait))
       ? []
-      : toBlockedRow(row, `CloudWatch still shows writes to ${source.id}.`, [suggestStoppingWriters(request)]);
+      : toBlockedRow(row, `CloudWatch still shows writes to ${source.id}.`, suggestWaysPastWrites(request));
   });
   return results.flat();
 };
 
 const prepare = async (
   row: MoveRow & { readonly move: MoveContext },
-  print: (text: string) => void,
+  { request, print }: { readonly request: MoveRequest; readonly print: (text: string) => void },
 ): Promise<MoveRow> => {
   const warnings: string[] = [];
   const reporter: Reporter = {
@@ -81,6 +84,8 @@ const prepare = async (
   const move = { ...row.move, reporter };
   const result = await (row.copy ? finishCluster(move, row.copy) : createCluster(move));
   // The suggestions for a single cache would move it without the others.
+  if ('outcome' in result && result.writes)
+    return toUnprovenRow(row, { request, writes: result.writes, cause: result.cause });
   if ('outcome' in result) return toStoppedRow(row, { ...result, suggestions: [] }, 'stopped');
   return { ...row, copy: result, notes: warnings.map((text) => withSeverity('warning', text)) };
 };
@@ -111,15 +116,15 @@ export const checkAgain = async (
   prepared: readonly MoveRow[],
   attempts = checkAttempts,
 ): Promise<readonly MoveRow[]> => {
-  const ownBackups = new Map(prepared.flatMap(({ name, copy }) => (copy ? [[name, copy.backup] as const] : [])));
-  const plans = await planAll(groupMove, getRowNames(prepared), { ownBackups });
+  const plans = await planAll(groupMove, getRowNames(prepared), { ownRows: prepared });
   const rows = plans.map((plan, index) => {
     const confirmed = prepared[index] ?? plan;
     const row = compareWithConfirmed(plan, confirmed);
     // The result must still name the cluster that was created for a blocked cache.
     return row.ok ? row : { ...row, move: confirmed.move, copy: confirmed.copy };
   });
-  if (attempts === 1 || rows.every(({ ok }) => ok)) return rows;
+  const isFinal = rows.some(({ ok, writes }) => !ok && writes !== undefined && writes.outcome !== 'unreadable');
+  if (attempts === 1 || isFinal || rows.every(({ ok }) => ok)) return rows;
   await pause(groupMove.session, checkIntervalMs);
   return checkAgain(groupMove, prepared, attempts - 1);
 };

@@ -15,8 +15,7 @@ export const mayUseEarlierCopies = (request: MoveRequest, rows: readonly MoveRow
       ? `${move.to.id} is from an earlier restore, with the data as of ${formatDateTime(copy.dataFrom)} (${formatDuration(Date.now() - Date.parse(copy.dataFrom))} ago).`
       : [],
   );
-  const evidence = request.writersStopped ? ' CloudWatch shows no more than the health checks can send.' : '';
-  return ask([...copies, `With this data, any writes since then will be lost.${evidence}`], {
+  return ask([...copies, 'With this data, any writes since then will be lost.'], {
     request,
     choices: 'to use this data, or anything else to decline',
   });

@@ -1,4 +1,3 @@
-import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import type { Advice } from '../../../functions/contract/advice.ts';
 import { findBackedUpDatastore } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
@@ -41,11 +40,6 @@ const getOptions = (request: MoveRequest) => {
   const { region, keepWriting, writersStopped, accept, allowStaleDns, allowStaleServices, reason, by } = request;
   return { region, keepWriting, writersStopped, accept, allowStaleDns, allowStaleServices, reason, by };
 };
-
-export const suggestStoppingWriters = (request: MoveRequest): SuggestedCommand => [
-  'Once all writers have stopped, run',
-  rebuildMoveCommand(request),
-];
 
 export const getReason = ({ reason, region }: MoveRequest): string => reason ?? `planned move to ${region}`;
 

@@ -93,7 +93,7 @@ export const describeCompletedMove = (groupMove: GroupMove, finalState: FinalSta
       summary: `${location}, but the move needs your attention. See above.${request.writersStopped ? ' Do not start your writers yet.' : ''}`,
     };
   }
-  const cleanup: readonly SuggestedCommand[] = rows.some(({ move, hasOldCluster }) => move ?? hasOldCluster)
+  const cleanup: readonly SuggestedCommand[] = rows.some(({ move, earlierMove }) => move ?? earlierMove)
     ? [['You are still charged for the old clusters. For the command that deletes them', gdf('status')]]
     : [];
   const needsHost = rows.some(({ notes = [] }) =>
@@ -132,7 +132,10 @@ const formatResultTable = ({ session }: GroupMove, { rows, locations }: FinalSta
 
 const withDataTime = (row: MoveRow): MoveRow =>
   row.outcome === 'moved' && row.ok && row.move && row.copy
-    ? { ...row, summary: `${row.move.to.id}, with the data as of ${formatDateTime(row.copy.dataFrom)}` }
+    ? {
+        ...row,
+        summary: `${row.move.to.id}, with ${row.move.isCounted ? 'every write' : `the data as of ${formatDateTime(row.copy.dataFrom)}`}`,
+      }
     : row;
 
 /** Names the services that cannot work in any Region until the move has been finished or undone. */

@@ -9,7 +9,10 @@ import type { Session } from '../../aws/session.ts';
 import { getAdapter } from '../../aws/shared.ts';
 import { ownWritesPerMinute } from '../../inspect/cache/cache-writes.ts';
 
-/** Checks `--writers-stopped` against CloudWatch. Only writes beyond what the health checks can send count. */
+/**
+ * Checks `--writers-stopped` against CloudWatch, for a cluster whose writes cannot be counted. Only writes beyond what the
+ * health checks can send show a writer.
+ */
 
 /** Long enough for stopped tasks to drain, and for CloudWatch to report the following minute. */
 const maxWaitMs = 5 * minuteMs;

@@ -18,6 +18,7 @@ import { requireRegionOf } from '../../output/require-one-of.ts';
 import { terminal } from '../../output/terminal.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import type { RunOptions } from '../../runs/dry-run-then-run.ts';
+import { findReasonNotCounted } from './lossless.ts';
 import { describeMoveLocation, isMoveSuccess, type Move, type MoveResult, type Reporter } from './move.ts';
 import { formatMoveResult, withConnectivityWarning } from './move-lines.ts';
 import { findMoveBlocker } from './preconditions.ts';
@@ -109,7 +110,7 @@ const dryRunThenMove = async (move: MoveContext, { dryRun, yes }: RunOptions): P
       `${name} and its clients will be moved to ${describeMoveLocation(move, to)}. The backup starts when you confirm.`,
       name,
     );
-  return executeMove(move);
+  return executeMove({ ...move, isCounted: !move.request.accept && !findReasonNotCounted(move, plan.writes) });
 };
 
 const reportResult = ({ session, name, to, runs }: MoveContext, result: MoveResult): number => {

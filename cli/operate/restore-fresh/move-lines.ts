@@ -10,6 +10,7 @@ import { hasServices } from '../../../functions/contract/ecs-services.ts';
 import type { PageMove } from '../../../functions/contract/page.ts';
 import type { RestoreReport, StartedRestore } from '../../../functions/contract/restore.ts';
 import type { RestoreFinding } from '../../../functions/contract/restore-checks.ts';
+import type { WriteCount } from '../../../functions/contract/write-count.ts';
 import { buildHeadline, type Headline } from '../../../functions/paging/lead/headline.ts';
 import { describeRestartBlockers } from '../../../functions/paging/lead/restart-blockers.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
@@ -26,6 +27,7 @@ import { formatPageForTerminal } from '../../runs/page-lines.ts';
 import { actionRequiredNote } from '../../runs/run-workflow.ts';
 import type { FreshBackup } from '../backup/wait-for-copy.ts';
 import { type Hosts, listHostAdvice, listReuseWarnings } from './hosts.ts';
+import { describeLastCount, describeUnprovenMove, findReasonNotCounted } from './lossless.ts';
 import { describeMoveLocation, isMoveSuccess, type Move, type MoveResult } from './move.ts';
 import {
   findOriginalToDelete,
@@ -41,7 +43,7 @@ export const describePlannedMove = (
   restore: Partial<StartedRestore>,
   cacheState: CacheState,
 ): MoveResult => {
-  const { cache, from, to } = move;
+  const { from, to } = move;
   const existingClusters = listOlderClusters(move, cacheState);
   const { warnings, notes } = buildCaveats(move, {
     stage: 'offered',
@@ -51,12 +53,9 @@ export const describePlannedMove = (
   const plan = `The move backs up ${from.id} in ${from.region}, restores it as ${to.id} in ${to.region}${nodeType}, and moves the clients there.`;
   const describeOlderCluster = (id: string): string =>
     `The older cluster ${id}in ${to.region} is left unchanged, and its keys are not included in the move.`;
-  const losses = [
-    'Writes after the snapshot will be lost. To avoid that, stop your writers until they have moved.',
-    ...(hasServices(cache) ? ['Anything that the ECS services write before they restart will also be lost.'] : []),
-  ];
   return {
     outcome: 'planned',
+    writes: restore.writes,
     summary: `Dry run: ${listRelevantFindings(restore).some(isWarning) ? 'the move would start, but review the warnings' : 'no blockers were found'}. Nothing changed.`,
     facts: [
       withSeverity('routine', plan),
@@ -66,7 +65,7 @@ export const describePlannedMove = (
         withSeverity('warning', describeOlderCluster(`${id} `), describeOlderCluster('')),
       ),
       ...offerOriginalId(move, cacheState),
-      ...losses.map((loss) => withSeverity('loss', loss)),
+      ...listLosses(move, restore.writes).map((loss) => withSeverity('loss', loss)),
       ...notes,
       ...listRestoreFacts(restore, cacheState.now),
     ],
@@ -80,6 +79,19 @@ export const describePlannedMove = (
       ['To start the move', buildMoveCommands(move).again],
     ],
   };
+};
+
+const listLosses = (move: Move, writes: WriteCount | undefined): readonly string[] => {
+  const [isAccepted, reason] = [move.request.accept, findReasonNotCounted(move, writes)];
+  if (!isAccepted && reason === undefined)
+    return [
+      'Stop your writers until they have moved. gdf counts the writes, and moves the clients only if there are none. To keep writing and lose the writes after the snapshot, add --accept.',
+    ];
+  return [
+    'Writes after the snapshot will be lost. To avoid that, stop your writers until they have moved.',
+    ...(!isAccepted && reason !== undefined ? [describeUnprovenMove(reason)] : []),
+    ...(hasServices(move.cache) ? ['Anything that the ECS services write before they restart will also be lost.'] : []),
+  ];
 };
 
 /** The command is part of a fact, because a prompt does not show suggestions. */
@@ -116,12 +128,14 @@ const listOlderClusters = ({ cache, from, to }: Move, cacheState: CacheState): r
 interface CompletedMove extends FreshBackup, Pick<Hosts, 'previousHost'> {
   readonly report: Pick<RestoreReport, 'degraded' | 'endpoint'>;
   readonly state: CacheState;
+  /** The last count of a counted move. */
+  readonly lateWrites?: WriteCount | undefined;
 }
 
 /** Describes a completed move and the remaining steps. Pure. */
 export const describeCompletedMove = (
   move: Move,
-  { backup, dataFrom, report, previousHost, state: cacheState }: CompletedMove,
+  { backup, dataFrom, report, previousHost, state: cacheState, lateWrites }: CompletedMove,
 ): MoveResult => {
   const { degraded, endpoint } = report;
   const { name, cache, from, to } = move;
@@ -149,7 +163,7 @@ export const describeCompletedMove = (
     toOldClusterCleanup(toSituation(cacheState), source),
   ];
   return {
-    outcome: 'moved',
+    outcome: move.isCounted && lateWrites?.outcome !== 'none' ? 'failed' : 'moved',
     hasWarnings: degraded.length > 0,
     summary: `${name} has moved to ${describeMoveLocation(move, to)}, with data as of ${formatDateTime(dataFrom)}. ${actionRequiredNote}`,
     facts: [
@@ -158,11 +172,13 @@ export const describeCompletedMove = (
       ...degraded.map((item) =>
         aboutSource('stranded', (cluster) => `Not done: ${withFullStop(item)} DNS clients are still using ${cluster}.`),
       ),
-      withSeverity(
-        'loss',
-        `Data written to ${id} after backup ${backup} was not moved.`,
-        'Data written to the old cluster after the backup was not moved.',
-      ),
+      move.isCounted
+        ? describeLastCount(move, lateWrites)
+        : withSeverity(
+            'loss',
+            `Data written to ${id} after backup ${backup} was not moved.`,
+            'Data written to the old cluster after the backup was not moved.',
+          ),
       ...listHostAdvice(cache, { host: endpoint, previousHost }),
       restartInstruction,
       ...(hasServices(cache) ? [aboutSource('loss', (cluster) => describeLateWrites(cluster, restartBlockers))] : []),

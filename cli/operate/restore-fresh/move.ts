@@ -4,6 +4,7 @@ import type { Slot } from '../../../functions/backups/situation/slots.ts';
 import type { Advice } from '../../../functions/contract/advice.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
+import type { WriteCount } from '../../../functions/contract/write-count.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import type { Request, Workflow } from '../../runs/run-workflow.ts';
 
@@ -15,6 +16,8 @@ export interface Move {
   readonly to: Cluster;
   /** The node type, reason and name that the user specified. */
   readonly request: Request;
+  /** The functions count the source's writes, and the move cuts over only if there are none. */
+  readonly isCounted?: boolean | undefined;
   /** The command that starts the move again, if the cache is moving together with others. */
   readonly retryCommand?: Advice;
 }
@@ -37,6 +40,8 @@ export interface MoveResult {
   /** The old cluster with the original ID, if the result suggests deleting it. */
   readonly original?: Slot | undefined;
   readonly hasWarnings?: boolean;
+  /** The count of the source's writes that a plan has made, or that has held the move. */
+  readonly writes?: WriteCount | undefined;
   /** The page from the move's last run. */
   readonly page?: Page;
   readonly facts?: readonly Advice[];

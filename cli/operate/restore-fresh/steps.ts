@@ -4,7 +4,10 @@ import { buildMoveCommands } from '../../../functions/backups/situation/commands
 import { advice } from '../../../functions/contract/advice.ts';
 import { BackupReport } from '../../../functions/contract/backup-run.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
+import { names } from '../../../functions/contract/names.ts';
 import { RestoreReport, RestoreState, type StartedRestore } from '../../../functions/contract/restore.ts';
+import type { WriteCount } from '../../../functions/contract/write-count.ts';
+import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
 import { buildBackupList } from '../../inspect/cache/backup-list.ts';
 import { findClusterView, findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
@@ -15,11 +18,13 @@ import { formatForTerminal } from '../../output/format-advice.ts';
 import { withInterruptWarning } from '../../output/terminal.ts';
 import { renderLine } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
+import { runToEnd } from '../../runs/run-to-end.ts';
 import { type FinishedRun, type Request, runWorkflow, type Workflow } from '../../runs/run-workflow.ts';
 import { type FreshBackup, waitForCopy } from '../backup/wait-for-copy.ts';
 import { restoreWorkflow } from '../restore/restore-cache.ts';
 import { backUpNow } from './fresh-backup.ts';
 import { readPreviousHost } from './hosts.ts';
+import { toHeldAtCutover, toHeldBeforeRestore } from './lossless.ts';
 import { describeMoveLocation, type Move, type MoveResult, type Reporter, toBlockedMove } from './move.ts';
 import { describeCompletedMove, describePlannedMove } from './move-lines.ts';
 import { findConflictingChange, findRestoreBlocker, findSourceBlocker, findUnreadableRegion } from './preconditions.ts';
@@ -47,6 +52,9 @@ export const dryRunRestore = async (
 ): Promise<MoveResult | Partial<StartedRestore>> => {
   const { run, report } = await runRestore(move, 'dryRun', { backup, dryRun: true });
   if (report?.outcome !== 'planned') return toMoveResult(run);
+  // A count that could not be read is made again at the cutover.
+  if (move.isCounted && report.writes && ['written', 'unproven'].includes(report.writes.outcome))
+    return toHeldBeforeRestore(move, report.writes);
   const { restore = {} } = parseLenient(RestoreState.pick({ restore: true }), run.state) ?? {};
   return findSourceBlocker(move, report) ?? findRestoreBlocker(move, { state: move.state, dryRun: report }) ?? restore;
 };
@@ -106,7 +114,8 @@ const createStepRunner =
 const backUp = async (move: MoveContext): Promise<FreshBackup | MoveResult> => {
   const run = await backUpNow(move.session, move);
   move.runs.backup = run.output;
-  const { outcome, backup, dataFrom } = parseLenient(BackupReport, run.output) ?? {};
+  const { outcome, reason, backup, dataFrom, writes } = parseLenient(BackupReport, run.output) ?? {};
+  if (writes) return toHeldBeforeRestore(move, writes, reason);
   const { again: retryCommand, status } = buildMoveCommands(move);
   if (outcome === 'complete' && backup !== undefined && dataFrom !== undefined) return { backup, dataFrom };
   if (outcome === 'elsewhere')
@@ -138,8 +147,26 @@ export const restoreBackup = async (move: MoveContext, freshBackup: FreshBackup)
 };
 
 const moveClients = async (move: MoveContext, freshBackup: FreshBackup): Promise<MoveResult> => {
-  const { run, report } = await runRestore(move, 'move', { existing: true, nodeType: undefined });
-  return report?.outcome === 'published' ? completeMove(move, { ...freshBackup, report }) : toMoveResult(run);
+  const { run, report } = await runRestore(move, 'move', { ...toCutoverOptions(move), nodeType: undefined });
+  if (report?.outcome === 'published') return completeMove(move, { ...freshBackup, report });
+  return report?.writes ? toHeldAtCutover(move, report.writes) : toMoveResult(run);
+};
+
+export const toCutoverOptions = ({ isCounted }: Move): Request => ({
+  existing: true,
+  writersStopped: isCounted || undefined,
+});
+
+/** Counts the writes to the old cluster after a cutover. Undefined if that fails. Never rejects. */
+export const countLateWrites = async (
+  move: Pick<MoveContext, 'session' | 'name' | 'state' | 'to'>,
+): Promise<WriteCount | undefined> => {
+  const { session, to } = move;
+  const request = buildRestoreInput({ ...move, request: {} }, { existing: true, dryRun: true });
+  const result = await attempt(() =>
+    runToEnd(session, { region: to.region, request }, { stateMachine: names.restore }),
+  );
+  return parseLenient(RestoreReport, valueOrUndefined(result)?.end.output)?.writes;
 };
 
 const completeMove = async (
@@ -149,6 +176,7 @@ const completeMove = async (
   describeCompletedMove(move, {
     ...result,
     state: move.state,
+    lateWrites: move.isCounted ? await countLateWrites(move) : undefined,
     previousHost: await readPreviousHost(move.session, move),
   });
 
@@ -208,11 +236,13 @@ export const runRestore = async (move: MoveContext, stage: keyof MoveContext['ru
 };
 
 export const buildRestoreInput = (
-  { name, state: cacheState, to, request }: MoveContext,
+  { name, state: cacheState, to, request }: Pick<MoveContext, 'name' | 'state' | 'to' | 'request'>,
   overrides: Request,
 ): Request => ({
   cache: name,
   ...request,
+  // With `--fresh`, this accepts only the loss of writes.
+  accept: undefined,
   clusterId: getRequestClusterId(cacheState, to),
   ...overrides,
 });

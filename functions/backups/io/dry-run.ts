@@ -2,9 +2,11 @@ import { getSpareId, isTestedInRegion } from '../../contract/backup-clusters.ts'
 import type { Manifest } from '../../contract/manifest.ts';
 import type { StartedRestore } from '../../contract/restore.ts';
 import type { Settings } from '../../contract/settings.ts';
+import type { WriteCount } from '../../contract/write-count.ts';
 import { isBlocking } from '../../problems/problem.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { getFirstCluster, getPublishedCluster } from '../../state/published-cluster.ts';
+import { stillHasData } from '../advice/condition.ts';
 import {
   describePassedTest,
   type Finding,
@@ -14,9 +16,11 @@ import {
   listRestoreTestFindings,
 } from '../checks/findings.ts';
 import { downgradeUpgradeFinding } from '../checks/upgrade.ts';
+import { toCluster } from '../clusters.ts';
 import { getUnprovenNodeType } from '../restore/node-types.ts';
 import { listNotes, type RestoreNote, toFindingNote, withNotes } from '../restore/notes.ts';
-import { isTaken } from '../situation/slots.ts';
+import { isCutoverTarget, isTaken } from '../situation/slots.ts';
+import { checkOtherRegion, countWritesAfterCutover, countWritesSinceBackup } from './count-writes.ts';
 import type { RestoreObservation, RestorePorts } from './observe-restore.ts';
 import { checkRestorePassword, findRestoreBlockers } from './read-prerequisites.ts';
 import { checkDnsUpdatable, findNewerBackup } from './read-warnings.ts';
@@ -42,7 +46,8 @@ export const withFindings = async (
   const { existing, obstacles, lastPass, findings = [] } = restore;
   if (!existing && !cacheEntry.cache.restore[cacheEntry.localRegion]) return withNotes(restore, notes);
   const now = ports.clock.now();
-  const [warnings, resourceFindings] = await Promise.all([
+  const [writes, warnings, resourceFindings] = await Promise.all([
+    countWritesForMove(ports, input),
     findWarnings(ports, settings, input),
     existing ? [] : checkResources(ports, input),
   ]);
@@ -50,6 +55,7 @@ export const withFindings = async (
   const untestedFindings = existing ? [] : listUntestedFindings(settings, input);
   const checkedRestore = {
     ...restore,
+    ...(writes && { writes }),
     findings: [...findings, ...newFindings, ...untestedFindings],
     obstacles: [...obstacles, ...newFindings.filter(isBlocking).map(formatRestoreFinding)],
   };
@@ -61,6 +67,18 @@ export const withFindings = async (
     lastPass && { code: 'TestPassed', text: `A restore test ${describePassedTest(lastPass, now)}.` },
   );
   return withNotes(checkedRestore, allNotes);
+};
+
+/** Only a cache that responds can be moved, so an outage never waits for this. */
+const countWritesForMove = async (
+  ports: RestorePorts,
+  { restore: { test, existing }, subject: cacheEntry, clients, facts: { slot } }: DryRunInput,
+): Promise<WriteCount | undefined> => {
+  if (test || !clients || !stillHasData(clients.inUse.condition)) return undefined;
+  if (slot.isActive) return existing ? countWritesAfterCutover(ports, cacheEntry, slot) : undefined;
+  const source = toCluster(cacheEntry.cache, clients.inUse);
+  const restored = existing && isCutoverTarget(slot) ? slot : undefined;
+  return checkOtherRegion(ports, cacheEntry, await countWritesSinceBackup(ports, cacheEntry, { source, restored }));
 };
 
 const findWarnings = async (

@@ -334,6 +334,8 @@ const getNextAction = (result: RestoreResult): Advice | undefined => {
     return `Point DNS clients to ${String(endpoint)} if they cannot wait for DNS. Anything that they write to the old cluster will not be copied.`;
   if (outcome !== 'held') return undefined;
   if (obstacles.length > 0) return 'Nothing was changed. Fix the cause below and retry.';
+  if (result.writes)
+    return 'Nothing was changed. To lose nothing, stop all writers, delete the new cluster, and start the move again.';
   if (result.errorCode !== undefined) return describeWriteErrorRemedy(result.errorCode, result);
   if (result.isIsolated)
     return `${result.isDown ? 'If your application is still failing, connect it' : 'To use this cluster, connect your application'} to the isolated network, and then move the clients.`;

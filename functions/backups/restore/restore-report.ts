@@ -21,6 +21,7 @@ export const buildRestoreReport = (state: RestoreState, closedAt: string): Resto
     ...(keepClients && { keepClients }),
     ...(test && { test }),
   };
+  const { writes } = published ?? restore;
   const base = {
     ...(Object.keys(asked).length > 0 && { asked }),
     cache,
@@ -44,6 +45,7 @@ export const buildRestoreReport = (state: RestoreState, closedAt: string): Resto
     ...(restore.inUse && { inUse: restore.inUse }),
     ...(restore.dns && { dns: restore.dns }),
     ...(cluster?.keys !== undefined && { keys: cluster.keys }),
+    ...(writes && { writes }),
     ...(restore.findings && { findings: restore.findings }),
   };
   if (error) return { ...base, outcome: 'failed', reason: describeCaughtError(error) };

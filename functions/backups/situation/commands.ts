@@ -107,16 +107,16 @@ export interface RequestedMove {
   readonly name: string;
   readonly cache: BackedUpCache;
   readonly to: Cluster;
-  readonly request: { readonly nodeType?: unknown };
+  readonly request: { readonly nodeType?: unknown; readonly accept?: unknown };
   /** The command that starts the move again, if the cache is moving together with others. */
   readonly retryCommand?: Advice;
 }
 
 /** Builds the commands for restarting a move or completing it step by step. */
-export const buildMoveCommands = ({ name, cache, to, request: { nodeType }, retryCommand }: RequestedMove) => {
+export const buildMoveCommands = ({ name, cache, to, request: { nodeType, accept }, retryCommand }: RequestedMove) => {
   const [region, clusterId] = [to.region, getIdIfAmbiguous(cache, to)];
   return {
-    again: retryCommand ?? gdfRestoreCommand(name, { fresh: true, region, nodeType }),
+    again: retryCommand ?? gdfRestoreCommand(name, { fresh: true, region, nodeType, accept }),
     restore: (backup: string): Advice => gdfRestoreCommand(name, { backup, region, clusterId, nodeType }),
     create: gdfRestoreCommand(name, { region, clusterId, nodeType, keepClients: true }),
     existing: gdfRestoreCommand(name, { existing: true, region, clusterId }),

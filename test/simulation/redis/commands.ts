@@ -3,6 +3,7 @@ import { buildServerlessInfo } from '../../../sandbox/redis/serverless-info.ts';
 import type { Node } from './node.ts';
 import { refusals, replyError } from './refusals.ts';
 import {
+  commandStatsSection,
   keyspaceSection,
   persistenceSection,
   replicationSection,
@@ -56,6 +57,7 @@ const info = ({ node, args, now, random, backlogBytes }: Running): string => {
   if (spec.kind === 'serverless') return buildServerlessInfo(String(getEndpointNames(spec).configuration), section);
   if (section.toLowerCase() === 'server') return serverSection(node);
   if (section.toLowerCase() === 'persistence') return persistenceSection(node);
+  if (section.toLowerCase() === 'commandstats') return commandStatsSection(node);
   if (section.toLowerCase() === 'keyspace') return keyspaceSection(node, now);
   if (!['replication', 'default', 'all', 'everything'].includes(section.toLowerCase())) return '';
   return replicationSection(node, now, backlogBytes);

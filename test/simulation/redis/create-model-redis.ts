@@ -92,8 +92,9 @@ export const createModelRedis = (options: ModelOptions): ModelRedis => {
 const store = (cluster: Cluster, content: Readonly<Record<string, string>>, expiresAt: number | undefined): void => {
   for (const [key, value] of Object.entries(content)) {
     const { leader } = cluster.shardOf(slotOfKey(key));
-    if (leader.awake && leader.role === 'master' && !leader.isPaused)
-      leader.write({ kind: 'set', key, value, expiresAt });
+    if (!leader.awake || leader.role !== 'master' || leader.isPaused) continue;
+    leader.write({ kind: 'set', key, value, expiresAt });
+    leader.countCall('set');
   }
 };
 

@@ -45,6 +45,7 @@ const executeOne = (node: Node, asked: Asked, around: Surroundings): unknown => 
     const { random, times } = around;
     const reply = command.run({ node, args, now, random, backlogBytes: times.replBacklogBytes });
     if (command.readOnly) node.reads += 1;
+    node.countCall(called);
     note?.('OK');
     return reply;
   } catch (error) {

@@ -54,7 +54,11 @@ export const createNemesis = (find: Find, around: Surroundings): Nemesis => {
       const cluster = find(ref);
       cluster.spec = { ...cluster.spec, isCompatible: true };
     },
-    flush: (ref) => strike('flushed', ref, (node) => node.write({ kind: 'delete', keys: node.data.keys })),
+    flush: (ref) =>
+      strike('flushed', ref, (node) => {
+        node.write({ kind: 'delete', keys: node.data.keys });
+        node.countCall('flushall');
+      }),
     overwrite: (ref, key, value) => {
       const cluster = find(ref);
       note(cluster, 'overwritten', { key, value });

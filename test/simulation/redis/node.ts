@@ -40,6 +40,8 @@ export class Node {
   frozen = false;
   /** How many keys its process has changed. The model never saves its data, which would lower this count. */
   changes = 0;
+  /** How often its process has executed each command, by the name in `INFO commandstats`. */
+  readonly calls = new Map<string, number>();
   /** The node's replication source. Undefined for a node that accepts writes. */
   follows: 'own-primary' | Cluster | undefined;
   /** The read commands since the last sample. */
@@ -172,6 +174,10 @@ export class Node {
     this.#tell(change);
   }
 
+  countCall(command: string): void {
+    this.calls.set(command, (this.calls.get(command) ?? 0) + 1);
+  }
+
   /** Replicates `source` from now on. Without `source`, the node accepts writes under a new replication id. */
   follow(source: 'own-primary' | Cluster | undefined): void {
     if (source === undefined && this.follows === undefined) return;
@@ -221,6 +227,7 @@ export class Node {
     this.#held.length = 0;
     this.#pausedUntil = 0;
     this.changes = 0;
+    this.calls.clear();
     this.#ownBytes = 0;
     this.data.clear();
     this.stream.renew(randomId(this.#around.random));

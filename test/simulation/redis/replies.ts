@@ -36,6 +36,10 @@ export const serverSection = ({ id, starts, ailments }: Node): string =>
     '\r\n',
   );
 
+/** The part of `INFO commandstats` that counts calls. */
+export const commandStatsSection = ({ calls }: Node): string =>
+  ['# Commandstats', ...[...calls].map(([name, count]) => `cmdstat_${name}:calls=${count},usec=0`), ''].join('\r\n');
+
 /** The part of `INFO persistence` that counts changes. */
 export const persistenceSection = ({ changes }: Node): string =>
   ['# Persistence', `rdb_changes_since_last_save:${changes}`, 'rdb_last_save_time:0', ''].join('\r\n');

@@ -1,0 +1,66 @@
+import { describeWriteCount, formatWriteCalls } from '../../../functions/backups/restore/write-count.ts';
+import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
+import { buildMoveCommands, toCleanupCommand } from '../../../functions/backups/situation/commands.ts';
+import { getSlot } from '../../../functions/backups/situation/situation.ts';
+import { type Advice, withSeverity } from '../../../functions/contract/advice.ts';
+import type { WriteCount } from '../../../functions/contract/write-count.ts';
+import { toSituation } from '../../inspect/cache/cache-situation.ts';
+import type { CacheState } from '../../inspect/cache/read-cache.ts';
+import { type Move, type MoveResult, toBlockedMove } from './move.ts';
+
+/** What the functions' count of writes means for a move that is to lose nothing. Every function in this file is pure. */
+
+/** Returns the reason why a move cannot be proven, given the count from its dry run. */
+export const findReasonNotCounted = ({ to }: Pick<Move, 'to'>, writes: WriteCount | undefined): string | undefined => {
+  if (!writes) return `${to.region} has not been upgraded`;
+  return writes.outcome === 'unsupported' ? describeWriteCount(writes) : undefined;
+};
+
+export const describeUnprovenMove = (reason: string): string => `gdf cannot prove that no writes are lost: ${reason}.`;
+
+/** Holds a move before its new cluster is created. */
+export const toHeldBeforeRestore = (
+  move: Move,
+  writes: WriteCount,
+  cause = describeWriteCount(writes),
+): MoveResult => ({
+  ...toBlockedMove(
+    cause,
+    ['Once all writers have stopped, run', buildMoveCommands(move).again],
+    [
+      'To move anyway, and lose the writes after the backup',
+      buildMoveCommands({ ...move, request: { ...move.request, accept: true } }).again,
+    ],
+  ),
+  writes,
+});
+
+/** Holds a move at its cutover. */
+export const toHeldAtCutover = (move: Move & { readonly state: CacheState }, writes: WriteCount): MoveResult => ({
+  ...toBlockedMove(
+    describeWriteCount(writes),
+    ['To move anyway, and lose any writes since the backup', buildMoveCommands(move).existing],
+    suggestDiscarding(move),
+    ['Then, once all writers have stopped, run', buildMoveCommands(move).again],
+  ),
+  writes,
+});
+
+export const suggestDiscarding = ({
+  state,
+  to,
+}: Pick<Move, 'to'> & { readonly state: CacheState }): SuggestedCommand => [
+  'A new backup needs a free cluster ID. To free one',
+  toCleanupCommand({ config: state.deployment }, [getSlot(toSituation(state), to)]),
+];
+
+/** Describes the count after a cutover that was itself proven. */
+export const describeLastCount = ({ from, to }: Pick<Move, 'from' | 'to'>, writes: WriteCount | undefined): Advice => {
+  if (writes?.outcome === 'none') return withSeverity('routine', `No writes were lost: ${describeWriteCount(writes)}.`);
+  return withSeverity(
+    'loss',
+    writes?.outcome === 'written'
+      ? `${writes.source.id} received writes after the last check before the cutover (${formatWriteCalls(writes.calls)}). They are not in ${to.id}.`
+      : `No writes were lost up to the cutover, but gdf could not count those to ${from.id} afterwards${writes ? `: ${writes.reason}` : ''}.`,
+  );
+};
