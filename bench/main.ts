@@ -22,6 +22,7 @@ const measurements: Readonly<Record<string, () => Promise<Measure>>> = {
   'seven-caches': async () => (await import('./seven-caches.ts')).sevenCaches,
   status: async () => (await import('./status.ts')).status,
   'planned-move': async () => (await import('./whole-region.ts')).plannedMove,
+  moves: async () => (await import('./moves.ts')).moves,
   restore: async () => (await import('./restore.ts')).restore,
   load: async () => (await import('./load.ts')).load,
   expiry: async () => (await import('./expiry.ts')).expiry,

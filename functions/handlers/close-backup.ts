@@ -86,7 +86,7 @@ const buildBackupReport = (
     };
   if (backup.refusal !== undefined) return { ...base, outcome: 'failed', reason: backup.refusal };
   if (backup.unsupported !== undefined) return { ...base, outcome: 'skipped', reason: backup.unsupported };
-  if (backup.writes)
+  if (backup.writes && backup.writes.outcome !== 'none')
     return { ...base, outcome: 'skipped', reason: describeMissingBaseline(backup.writes), writes: backup.writes };
   if (snapshot?.isSkipped)
     return {

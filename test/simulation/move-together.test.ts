@@ -148,25 +148,6 @@ test('after a failed switchover, no more of 13 start, and the result has the way
     expect(await gdf(offered(partial, 'To finish'))).toMatchObject(saying(0, /All 13 caches are in us-west-2/));
   }));
 
-test('--writers-stopped takes no backup while writes arrive, so the last writes of draining tasks are kept', () =>
-  withOneCache(async (stage, gdf) => {
-    const stopWriting = keepWriting(stage, { prefix: 'job' });
-    await stage.advance(2 * minuteMs);
-    const held = await gdf(stopped);
-    expect(held).toMatchObject(saying(1, /CloudWatch still shows writes to catalog-use1/));
-    expect(restoresIn(stage)).toEqual([]);
-    // A failed read during the wait does not show that the writes have stopped.
-    stage.after(25_000, () => {
-      stage.after(20_000, stage.faults.add({ operation: 'GetMetricData', from: 'outside' }, { kind: 'deny' }));
-    });
-    stage.after(50_000, () => {
-      stage.of('catalog').caches.store(home, 50, { prefix: 'draining' });
-      stopWriting();
-    });
-    expect((await gdf(offered(held, 'Once all writers have stopped'))).status).toBe(0);
-    expect(stage.see.holds({ region: away, id: 'catalog-usw2' }, 'draining:49')).toBe(true);
-  }));
-
 test('a service that would not pick up the new endpoints blocks a move, unless it is cut off from them anyway', () =>
   withApplication(async (stage, gdf) => {
     const planWithoutSecrets = async (region: string) => {
@@ -181,54 +162,9 @@ test('a service that would not pick up the new endpoints blocks a move, unless i
     expect(await gdf(offered(blocked, 'To move anyway'))).toMatchObject(saying(0, /Nothing changed/));
   }));
 
-test('--writers-stopped does not publish a cluster if CloudWatch shows writes since its backup', () =>
-  withApplication(async (stage, gdf) => {
-    once(stage, isCreating(stage)).addEventListener('abort', () => keepWriting(stage, { prefix: 'job' }));
-    const held = await gdf(stopped);
-    expect(held).toMatchObject(
-      saying(1, /CloudWatch shows writes to catalog-use1.*exist: catalog-usw2, legacy-usw2.*because of catalog\./s),
-    );
-    expect(locationsOf(stage)).toEqual([home, home, home]);
-    expect((await gdf(`${offered(held, 'To move anyway')} --yes`, { typed: away })).status).toBe(0);
-  }));
-
-test('--writers-stopped reports the writes that arrive after its last check', () =>
-  withApplication(async (stage, gdf) => {
-    once(stage, isSwitching(stage)).addEventListener('abort', () => keepWriting(stage, { prefix: 'late' })());
-    const lossy = await gdf(stopped);
-    expect(lossy).toMatchObject(saying(1, /writes to catalog-use1 after its backup.*not in catalog-usw2/));
-    expect(await gdf(offered(lossy, 'To finish afterwards'))).toMatchObject(saying(0, /start your writers\.$/));
-    expect(locationsOf(stage)).toEqual([away, away, away]);
-  }));
-
-test('--writers-stopped says that it could not check the writers if CloudWatch cannot be read', () =>
-  withOneCache(async (stage, gdf) => {
-    stage.faults.add({ operation: 'GetMetricData', from: 'outside' }, { kind: 'deny' });
-    expect(await gdf(stopped)).toMatchObject(saying(0, /could not check that the writers had stopped/));
-  }));
-
-test('--writers-stopped still waits for the writers if the first read from CloudWatch fails', () =>
-  withOneCache(async (stage, gdf) => {
-    keepWriting(stage, { prefix: 'job' });
-    await stage.advance(2 * minuteMs);
-    stage.after(25_000, stage.faults.add({ operation: 'GetMetricData', from: 'outside' }, { kind: 'deny' }));
-    expect(await gdf(stopped)).toMatchObject(saying(1, /CloudWatch still shows writes to catalog-use1/));
-    expect(restoresIn(stage)).toEqual([]);
-  }));
-
 test('without a datastore, the traffic is shifted only after a cache has moved', () =>
   withOneCache(async (_, gdf) => {
     expect(await gdf(out)).toMatchObject(saying(0, /catalog +moved\n.*Shift your traffic/s));
-  }));
-
-test('--writers-stopped uses an earlier cluster only if CloudWatch has data, and otherwise takes a new backup', () =>
-  withOneCache(async (stage, gdf) => {
-    await gdf(stopped, { kill: once(stage, isCreating(stage), 20_000) });
-    await stage.advance(4 * minuteMs);
-    const methodOf = async () => /catalog +backup, (\S+)/.exec((await gdf(`${stopped} --dry-run`)).text)?.[1];
-    expect(await methodOf()).toBe('catalog-usw2');
-    stage.faults.add({ operation: 'GetMetricData', from: 'outside' }, { kind: 'deny' });
-    expect(await methodOf()).toBe('catalog-usw2-b');
   }));
 
 test('a move leaves a datastore that has arrived meanwhile, and never offers a cluster from before the last cutover', () =>

@@ -69,9 +69,8 @@ const readUsage = async (session: Session, cacheState: CacheState, { region, id 
   };
   const read = async (): Promise<OldCluster> => {
     const member = await getAdapter(session, singleAttemptTopology, region).readMember(region, id);
-    const alerts = valueOrUndefined(cacheState.regions.find((each) => each.region === region)?.journal)?.alerts;
     const services = cacheState.serviceListings ?? [];
-    return readOldCluster(ports, { ...cacheState, services, alerts }, { region, id, member });
+    return readOldCluster(ports, { ...cacheState, services }, { region, id, member });
   };
   const result = await session.withTimeout(region, attempt(read), () => false);
   return valueOrUndefined(result) ?? { region, id, host: undefined, usage: undefined };

@@ -70,8 +70,8 @@ export const countKeys = async (
 };
 
 /**
- * Counts the keys exactly, and finds out whether the cluster would reject a write without executing one. A write would
- * keep `OldClusterInUse` open.
+ * Counts the keys exactly, and finds out whether the cluster would reject a write without executing one. Any write to an
+ * old cluster is taken for a client's.
  */
 export const countKeysWithoutWriting: typeof countKeys = async (ports, { canary, ...cacheEntry }, cluster) => {
   const [counted, probed] = await Promise.all([
@@ -81,14 +81,21 @@ export const countKeysWithoutWriting: typeof countKeys = async (ports, { canary,
   return { ...counted, errorCode: probed?.errorCode };
 };
 
-/** Counts the keys in both clusters of a cutover. `passive` applies to the target, because clients use the source. */
+/**
+ * Counts the keys in both clusters of a cutover, and finds out whether the target would reject a write. `passive` applies
+ * to the target, because clients use the source.
+ */
 export const countSourceAndTargetKeys = async (
   ports: Parameters<typeof countKeys>[0],
   cacheEntry: LocalCache,
   move: Readonly<Record<'from' | 'to', Cluster>> & Pick<CountInput, 'passive'>,
 ): Promise<Readonly<Record<'from' | 'to', CountedCluster>>> => {
   const [to, from] = await Promise.all([
-    countKeys(ports, { ...cacheEntry, canary: true, passive: move.passive }, move.to),
+    (move.passive ? countKeys : countKeysWithoutWriting)(
+      ports,
+      { ...cacheEntry, canary: true, passive: move.passive },
+      move.to,
+    ),
     countKeys(ports, cacheEntry, move.from),
   ]);
   return { from, to };

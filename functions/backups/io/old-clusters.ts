@@ -1,6 +1,6 @@
 import type { WatchPorts } from '../../backup-ports.ts';
 import { listEcsServices, listRegionsWithServices } from '../../contract/ecs-services.ts';
-import type { ActiveAlert, ReconcileMemory } from '../../contract/journal.ts';
+import type { ReconcileMemory } from '../../contract/journal.ts';
 import { names } from '../../contract/names.ts';
 import { getLastPagedAt } from '../../problems/active-alerts.ts';
 import { getAlertName, type Problem } from '../../problems/problem.ts';
@@ -21,8 +21,6 @@ import { toClusterRecordKey } from './records.ts';
 
 interface CacheContext extends Omit<LocalCache, 'localRegion'> {
   readonly services: readonly RegionServices[];
-  /** The active alerts in the cluster's Region. */
-  readonly alerts: readonly ActiveAlert[] | undefined;
 }
 
 /**
@@ -31,7 +29,7 @@ interface CacheContext extends Omit<LocalCache, 'localRegion'> {
  */
 export const readOldCluster = async (
   { clock, parameters, writeHistory }: Pick<WatchPorts, 'clock' | 'parameters' | 'writeHistory'>,
-  { name, cache, services, alerts = [] }: CacheContext,
+  { name, cache, services }: CacheContext,
   { region, id, member: reading }: ClusterReading,
 ): Promise<OldCluster> => {
   const member = valueOrUndefined(reading);
@@ -40,9 +38,7 @@ export const readOldCluster = async (
   if (!member || !changedAt) return cluster;
   const to = clock.now();
   const history = await writeHistory({ id, nodes: member.nodes, from: new Date(to.getTime() - historyMs), to });
-  const alert = alerts.find(({ reason }) => reason === getAlertName({ reason: 'OldClusterInUse', of: id }));
-  const overdueAt = alert?.firstSeenAt === undefined ? undefined : Date.parse(alert.firstSeenAt);
-  const deadlines = getDeadlines({ cache, region, changedAt: changedAt.getTime(), services, overdueAt });
+  const deadlines = getDeadlines({ name, cache, region, changedAt: changedAt.getTime(), services });
   return { ...cluster, usage: evaluateOldCluster(history, { ...deadlines, now: to.getTime() }) };
 };
 
@@ -57,10 +53,7 @@ export const listOldClusterProblems = async (
   const canAdvise = parameter && availability?.state === 'served' && !hasUnconfirmedParameter(pass, state);
   const check = async (cluster: ClusterReading): Promise<Problem | undefined> => {
     const wasPaged = getLastPagedAt(state, getAlertName({ reason: 'OldClusterInUse', of: cluster.id })) !== undefined;
-    const old =
-      canAdvise &&
-      cluster.member.outcome === 'answered' &&
-      (await readWithTimeout(ports, { ...pass, alerts: state.standing }, cluster));
+    const old = canAdvise && cluster.member.outcome === 'answered' && (await readWithTimeout(ports, pass, cluster));
     if (old) return findOldClusterProblem(old, { ...pass, parameter, wasPaged });
     return wasPaged ? keepOldClusterProblem(cluster.id) : undefined;
   };
@@ -76,7 +69,7 @@ const maxReadMs = 5000;
 
 const readWithTimeout = (
   ports: WatchPorts,
-  cacheEntry: LocalCache & Pick<CacheContext, 'alerts'>,
+  cacheEntry: LocalCache,
   cluster: ClusterReading,
 ): Promise<OldCluster | undefined> =>
   Promise.race([

@@ -2,6 +2,7 @@ import type { WriteHistory } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { formatServiceName } from '../../contract/ecs-services.ts';
+import type { Restart, ServiceRecord } from '../../contract/restarts.ts';
 import { hasDeclaredPath } from '../../placement/network-path.ts';
 import { maxRolloutMs } from '../../restart/rollout.ts';
 import type { RegionServices } from '../../restart/service-state.ts';
@@ -26,7 +27,7 @@ export const isOldCluster = (cache: BackedUpCache, cluster: Cluster, history: Cl
 const idleAfterMs = 2 * hourMs;
 /** Minutes without data are not idle. The extra hour keeps an outage from restarting the count. */
 export const historyMs = idleAfterMs + hourMs;
-/** Older writes are not reported. This spans three runs of an hourly job, and CloudWatch's delay. */
+/** Older writes are not reported. This is the idle time and CloudWatch's delay. */
 const maxWriteAgeMs = idleAfterMs + 10 * minuteMs;
 /** A data point may include the minute before its timestamp, and the other Region's health checks leave a pass later. */
 const overlapMs = 2 * minuteMs;
@@ -41,28 +42,19 @@ export interface Deadlines {
 }
 
 interface Cutover {
+  readonly name: string;
   readonly cache: BackedUpCache;
   /** The Region of the old cluster. */
   readonly region: string;
   /** When the parameter in that Region last changed. After a Regional outage, this is when the Region returned. */
   readonly changedAt: number;
   readonly services: readonly RegionServices[];
-  /** When `WatchCaches` found that the writes had outlasted the grace period, if it has. */
-  readonly overdueAt?: number | undefined;
 }
 
-/** A service also restarts when another of its caches moves, and that does not explain writes that were already overdue. */
-export const getDeadlines = (cutover: Cutover): Deadlines => {
-  const { changedAt, overdueAt = changedAt } = cutover;
-  const { reportFrom, pageFrom } = getRolloutDeadlines(cutover);
-  const latest = overdueAt > changedAt ? overdueAt : Number.POSITIVE_INFINITY;
-  return { reportFrom: Math.min(reportFrom, latest), pageFrom: Math.min(pageFrom, latest) };
-};
-
 /** The old tasks of a listed service write until its rollout ends, and `RestartStuck` reports one that does not end. */
-const getRolloutDeadlines = ({ cache, region, changedAt, services }: Cutover): Deadlines => {
+export const getDeadlines = ({ name, cache, region, changedAt, services }: Cutover): Deadlines => {
   const restarts = services.flatMap(({ services: listed, note }) =>
-    listed.flatMap((service) => valueOrUndefined(note)?.services[formatServiceName(service)]?.restart ?? []),
+    listed.flatMap((service) => findRollout(name, valueOrUndefined(note)?.services[formatServiceName(service)]) ?? []),
   );
   const rolloutEnds = restarts
     .filter(({ stuck }) => !stuck)
@@ -73,6 +65,16 @@ const getRolloutDeadlines = ({ cache, region, changedAt, services }: Cutover): D
     ({ region: from, note }) => note.outcome !== 'answered' && hasDeclaredPath(cache, { from, to: region }),
   );
   return { reportFrom, pageFrom: Math.max(reportFrom, changedAt + (mayBeDraining ? maxRolloutMs : graceMs)) };
+};
+
+/**
+ * Finds the restart that has ended, or will end, a service's use of the cache's old host. A service also restarts when
+ * another of its caches moves, which explains no writes once it has followed this one.
+ */
+const findRollout = (name: string, { earlier = [], restart }: ServiceRecord = {}): Restart | undefined => {
+  const restarts = [...earlier, ...(restart ? [restart] : [])];
+  const first = restarts.findLastIndex(({ caches }) => caches.includes(name));
+  return first < 0 ? undefined : (restarts.slice(first).find(({ state }) => state === 'follows') ?? restart);
 };
 
 export interface ClientWrites {
@@ -88,7 +90,7 @@ export interface ClientWrites {
 }
 
 export interface OldClusterUsage {
-  /** Undefined if there were no writes, or if test writes explain them. */
+  /** Undefined if there were none. The functions never execute a test write on an old cluster. */
   readonly writes: ClientWrites | undefined;
   /** CloudWatch has recent data. Without it, nothing is known. */
   readonly isReporting: boolean;
@@ -112,17 +114,16 @@ export const evaluateOldCluster = (
   const isIdle = reportedMinutes.filter((at) => at > lastWriteAt).length * minuteMs >= idleAfterMs;
   // A node that stalled before the cutover reports its last writes when it resumes.
   const lateReportAt = findLateReport(reportedMinutes, reportFrom);
-  const latestPoints = points.filter(({ at }) => now - at <= maxWriteAgeMs && at !== lateReportAt);
-  const clientMinutes = listClientMinutes(latestPoints, { reportFrom, pageFrom });
-  if (isIdle || clientMinutes.length === 0) return { writes: undefined, isReporting, isIdle };
-  const counted = latestPoints.filter(({ at }) => at >= reportFrom);
+  const counted = points.filter(({ at }) => at >= reportFrom && now - at <= maxWriteAgeMs && at !== lateReportAt);
+  if (isIdle || counted.length === 0) return { writes: undefined, isReporting, isIdle };
+  const lastAt = Math.max(...counted.map(({ at }) => at));
   const writes = {
     count: counted.reduce((sum, { value }) => sum + value, 0),
     firstAt: Math.min(...counted.map(({ at }) => at)),
-    lastAt: lastWriteAt,
-    isOngoing: isReporting && reportedAt - Math.max(...clientMinutes) < 2 * minuteMs,
-    isRecent: now - Math.max(...clientMinutes) <= recentMs,
-    isOverdue: clientMinutes.some((at) => at >= pageFrom),
+    lastAt,
+    isOngoing: isReporting && reportedAt - lastAt < 2 * minuteMs,
+    isRecent: now - lastAt <= recentMs,
+    isOverdue: lastAt >= pageFrom,
   };
   return { writes, isReporting, isIdle };
 };
@@ -132,26 +133,4 @@ const findLateReport = (reportedMinutes: readonly number[], time: number): numbe
   const earlier = reportedMinutes.filter((at) => at < time);
   const hasGap = earlier.length > 0 && Math.max(...earlier) + minuteMs < time;
   return hasGap ? Math.min(...reportedMinutes.filter((at) => at >= time)) : undefined;
-};
-
-/** A test write is a SET and a DEL, and a page and a run may each send one in the same minute. */
-const maxTestCommands = 4;
-/** Three runs of an hourly job must not pass for test writes. */
-const maxTestMinutes = 2;
-
-/**
- * No health check writes to an old cluster, but the page about its return or a blocked cutover sends a test write. Writes
- * therefore come from clients if they are larger than that, last for three minutes in a row, or keep recurring.
- */
-const listClientMinutes = (
-  points: readonly Record<'at' | 'value', number>[],
-  { reportFrom, pageFrom }: Deadlines,
-): readonly number[] => {
-  const minutes = new Set(points.map(({ at }) => at));
-  const candidates = points.filter(({ at }) => at >= reportFrom);
-  const isRecurring = [...minutes].filter((at) => at >= pageFrom).length > maxTestMinutes;
-  const isSteady = (at: number): boolean => minutes.has(at - minuteMs) && minutes.has(at - 2 * minuteMs);
-  return candidates
-    .filter(({ at, value }) => isRecurring || value > maxTestCommands || isSteady(at))
-    .map(({ at }) => at);
 };

@@ -87,7 +87,7 @@ export const describeWriteCount = (count: WriteCount): string => {
 };
 
 /** Says in one clause why counting could not begin. */
-export const describeMissingBaseline = (count: WriteCount): string =>
+export const describeMissingBaseline = (count: Exclude<WriteCount, { outcome: 'none' }>): string =>
   count.outcome === 'written'
     ? `${count.source.id} is still receiving writes (${formatWriteCalls(count.calls)} in a few seconds)`
-    : describeWriteCount('reason' in count ? { ...count, outcome: 'unsupported' } : count);
+    : describeWriteCount({ ...count, outcome: 'unsupported' });

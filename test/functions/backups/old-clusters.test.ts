@@ -28,9 +28,6 @@ const [peered, apart] = [withNetwork({ reachesOthers: true }), withNetwork({})];
 
 test.each([
   ['the writes before the cutover', usageOf(range(-5, 1), { value: 100 })],
-  ['two test writes in each of two minutes', usageOf([19, 20], { value: 4 })],
-  ['two scattered test writes', usageOf([12, 20], { value: 2 })],
-  ['test writes long after the clients left', usageOf([...range(0, 15), 160], { now: 160 })],
   ['writes that a stalled node reports late', usageOf([20], { value: 100, reported: [-5, -4, 20] })],
   ['writes two hours ago', usageOf([15], { value: 100, now: 135 })],
 ])('%s are not reported', (_, usage) => expect(usage.writes).toBeUndefined());
@@ -38,13 +35,13 @@ test.each([
 test.each([
   ['one write a minute', usageOf(range(-5, 2), { now: 2 }), { count: 1, isOngoing: true, isOverdue: false }],
   ['writes until the ninth minute', usageOf(range(0, 9)), { count: 8, isOngoing: false, isOverdue: false }],
-  ['those and a later test write', usageOf([...range(0, 9), 20]), { isOngoing: false, isOverdue: false }],
+  ['a single late write', usageOf([20]), { count: 1, isOngoing: true, isOverdue: true }],
   ['writes until the tenth minute', usageOf(range(0, 10)), { isOngoing: false, isOverdue: true }],
   ['a single batch', usageOf([19], { value: 5 }), { count: 5, isOngoing: true, isOverdue: true }],
   ['a second batch after a stall', usageOf([19, 20], { value: 5, reported: [-4, 19, 20] }), { count: 5 }],
   ['a batch after a gap that began later', usageOf([20], { value: 5, reported: [2, 20] }), { count: 5 }],
   ['a batch in the first data point', usageOf([20], { value: 5, reported: [20] }), { count: 5 }],
-  ['one write an hour', usageOf([15, 75, 135], { now: 135 }), { isOverdue: true }],
+  ['one write an hour', usageOf([15, 75, 135], { now: 135 }), { count: 3, isOverdue: true }],
   ['writes before the metrics stopped', usageOf(range(0, 14), { reported: range(0, 14) }), { isOngoing: false }],
 ])('%s: the writes come from clients', (_, usage, writes) => expect(usage.writes).toMatchObject(writes));
 
@@ -63,8 +60,20 @@ test('an outage delays the two idle hours only by its own length', () => {
   expect([174, 175].map(isIdleAt)).toEqual([false, true]);
 });
 
-const restart = (state: string, minute: number, stuck?: object) =>
-  answered({ services: { 'production/web': { restart: { state, at: toDate(minute).toISOString(), stuck } } } });
+const aRestart = (
+  state: string,
+  minute: number,
+  { stuck, cache = 'catalog' }: { stuck?: object; cache?: string } = {},
+) => ({
+  caches: [cache],
+  state,
+  at: toDate(minute).toISOString(),
+  stuck,
+});
+const restarts = (...all: object[]) =>
+  answered({ services: { 'production/web': { earlier: all.slice(0, -1), restart: all.at(-1) } } });
+const restart = (state: string, minute: number, stuck?: object) => restarts(aRestart(state, minute, { stuck }));
+const forSessions = aRestart('rolling', 25, { cache: 'sessions' });
 
 test.each([
   ['has never restarted', answered({ services: {} }), peered, [2, 10]],
@@ -72,22 +81,15 @@ test.each([
   ['drained for half an hour', restart('follows', 30), peered, [32, 32]],
   ['is still rolling', restart('rolling', 1), peered, [78, 78]],
   ['is stuck', restart('rolling', 1, {}), peered, [2, Number.POSITIVE_INFINITY]],
+  ['restarts only for another cache', restarts(forSessions), peered, [2, 10]],
+  ['has followed, and restarts for another cache', restarts(aRestart('follows', 3), forSessions), peered, [5, 10]],
+  ['was still rolling when another cache moved', restarts(aRestart('rolling', 1), forSessions), peered, [102, 102]],
   ['cannot be seen, but can reach the cluster', denied, peered, [2, 75]],
   ['cannot be seen, and has no path', denied, apart, [2, 10]],
 ])('a listed service that %s sets the deadlines', (_, note, cache, expected) => {
   const services = [{ region: away, services: [{ cluster: 'production', service: 'web' }], note }] as never;
-  const { reportFrom, pageFrom } = getDeadlines({ cache, region: home, changedAt: 0, services });
+  const { reportFrom, pageFrom } = getDeadlines({ name: 'catalog', cache, region: home, changedAt: 0, services });
   expect([reportFrom / minuteMs, pageFrom / minuteMs]).toEqual(expected);
-});
-
-test.each([
-  ['since this cutover', 16, [16, 16]],
-  ['since an earlier one', -5, [102, 102]],
-])('if the writes have been overdue %s, a later restart sets these deadlines', (_, minute, expected) => {
-  const listed = [{ cluster: 'production', service: 'web' }];
-  const services = [{ region: away, services: listed, note: restart('rolling', 25) }] as never;
-  const deadlines = getDeadlines({ cache: peered, region: home, changedAt: 0, services, overdueAt: minute * minuteMs });
-  expect([deadlines.reportFrom / minuteMs, deadlines.pageFrom / minuteMs]).toEqual(expected);
 });
 
 test.each([
