@@ -2,7 +2,7 @@ import { redisKeys } from '../contract/names.ts';
 import { parseJson } from '../contract/parse-json.ts';
 import { type BaselineAction, CommandStats, type ShardBaseline } from '../contract/write-count.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
-import { classifyCacheFailure, describeCommandFailure, isAuthError, isFull } from '../shared/redis-errors.ts';
+import { classifyCacheFailure, describeCommandFailure, isAuthError } from '../shared/redis-errors.ts';
 import { dayMs } from '../shared/time.ts';
 import { parseCommandStats } from './command-stats.ts';
 import { readValue } from './garbled-values.ts';
@@ -13,15 +13,17 @@ const baselineTtlMs = dayMs;
 
 /**
  * Reads a shard's statistics and its baseline, and then replaces or deletes the baseline if asked to. Rejects if the
- * shard does not respond, or returns an error that may pass.
+ * shard does not respond, or cannot be read for now.
  */
 export const touchBaseline = async (
   node: CacheConnection,
   { tag, action }: { readonly tag: string; readonly action: BaselineAction },
 ): Promise<ShardBaseline> => {
   const key = redisKeys.baseline(tag);
+  let isRead = false;
   try {
     const [baseline, stats] = await Promise.all([readBaseline(node, tag), readStats(node)]);
+    isRead = true;
     if (action === 'delete' && baseline) await node.call('DEL', key);
     if (!stats) return { shard: tag, unsupported: 'it does not report its command statistics' };
     // Unless the test writes can be queued, they would be counted as a client's.
@@ -34,7 +36,8 @@ export const touchBaseline = async (
     return { shard: tag, stats, ...(baseline && { baseline }) };
   } catch (error) {
     const failure = classifyCacheFailure(error);
-    if (!isAuthError(failure.refusal) && !isFull(failure.refusal)) throw error;
+    // A cache that rejects writes, such as a full one, may still have to be moved.
+    if (isRead ? failure.refusal === undefined : !isAuthError(failure.refusal)) throw error;
     return { shard: tag, unsupported: `it returns ${describeCommandFailure(failure)}` };
   }
 };

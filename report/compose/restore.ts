@@ -72,16 +72,18 @@ const buildJointSections = (creation: RunRecord, cutover: RunRecord): RestoreSec
   // Codes belong to notes by their position, which has changed.
   const output = { ...report, notes, codedNotes: [], backup, ...(!isPlannedMove && { outcome: 'restored' }) };
   const downSince = report.servedBy === undefined ? state?.restore.downSince : undefined;
-  const rpo = dataFrom && buildRpoFigure(dataFrom, { downSince, movedAt: report.closedAt });
-  // gdf checks the writers itself, so no run records whether they were stopped.
-  const caveat = isPlannedMove ? ', unless the writers were stopped' : '';
+  const isCounted = state?.restore.writersStopped === true && report.outcome === 'published';
+  const rpo =
+    dataFrom && (isCounted ? noLossFigure : buildRpoFigure(dataFrom, { downSince, movedAt: report.closedAt }));
+  // Without a count, no run records whether the writers were stopped.
+  const caveat = isPlannedMove && !isCounted ? ', unless the writers were stopped' : '';
   return {
     verdict: buildRunSections({ ...cutover, output }).verdict,
     figures: [
       ...(rpo ? [{ ...rpo, note: `${rpo.note}${caveat}` }] : []),
       ...buildFigures({ ...report, openedAt, keys }),
     ],
-    loss: { verdict: 'since-backup', ...(dataFrom && { recoveryPoint: dataFrom }) },
+    loss: isCounted ? { verdict: 'none' } : { verdict: 'since-backup', ...(dataFrom && { recoveryPoint: dataFrom }) },
     people: [
       ...buildRunSections(creation).people,
       ...(state
@@ -89,6 +91,12 @@ const buildJointSections = (creation: RunRecord, cutover: RunRecord): RestoreSec
         : []),
     ],
   };
+};
+
+const noLossFigure: Report['figures'][number] = {
+  name: 'Recovery point (RPO)',
+  value: formatElapsed(0),
+  note: 'no writes were counted from the backup to the cutover',
 };
 
 /** Clients write to the old cluster until it fails or they leave it. */

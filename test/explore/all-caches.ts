@@ -56,7 +56,7 @@ export class AllCaches {
       isCache && !isCopy && clusterNamed(stage.of(name), looks.at(-1)?.cluster)?.region !== region;
     const move = async ({ name }: Story, index: number): Promise<void> => {
       await stage.advance(index * 5_000);
-      const ran = await this.#restore(`gdf restore ${name} --fresh --region ${region}`, { ctrlC });
+      const ran = await this.#restore(`gdf restore ${name} --fresh --region ${region} --accept`, { ctrlC });
       const cutover = restoresIn(wrapOutput(ran)).find((each) => each.includes('--existing'));
       if (!cutover || ran.status !== 1) return;
       await stage.advance(6 * MINUTE_MS);

@@ -32,7 +32,7 @@ export const dataActs: readonly Act[] = [
   routine(1, 'corrupt-values', 'a deployment corrupts values in @', ifServing(corrupt)),
   person(1, 'backup-accept', 'people accept the data as it is', typed('backup', '--accept')),
   person(2, 'restore-fresh', 'people move to @ with a fresh backup', ({ datastore }, region, { carryOut }) =>
-    carryOut(`gdf restore ${datastore} --fresh --region ${region}`),
+    carryOut(`gdf restore ${datastore} --fresh --region ${region} --accept`),
   ),
   person(
     1,

@@ -74,6 +74,7 @@ export const actsByCode = {
   restartBlind: ['ecs-fails', 'restart-stops', ...journalFails, 'ssm-fails'],
   restartNoteLost: ['journal-loses-restart', journalRestored],
   restartsDenied: ['ecs-denies-restarts'],
+  unknownJob: ['job-keeps-writing'],
   scaledToZero: ['scale-to-zero'],
   reverted: ['task-definition-old-host', 'task-definition-fixed-host'],
   unpeered: ['tasks-unpeered'],

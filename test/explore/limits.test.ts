@@ -237,6 +237,11 @@ const examples: Readonly<Record<string, Example>> = {
     told: { events: [{ ...event(19, 'scale-to-zero'), until: 25 * minute }] },
     nearMisses: [during('scale-to-zero'), { events: [] }],
   },
+  'a move whose writes cannot be counted': {
+    kind: 'cache, a move is safe: writes are lost although the writers were stopped',
+    told: { ...during('job-keeps-writing'), serverless: Object() },
+    nearMisses: [{ serverless: undefined }, { events: [] }],
+  },
   'a restart whose note is lost': {
     kind: 'services follow: nobody is woken after the rollout has failed',
     told: { ...until(30, { services: [oldTasks] }), events: [noteLost] },

@@ -278,6 +278,15 @@ export const limits: readonly Limit[] = [
       faultsBetween(story, at, at).some((fault) => isA(fault, 'scaledToZero') && fault.at > at - 2 * MINUTE_MS),
   },
   {
+    name: 'a move whose writes cannot be counted',
+    place: 'docs/safety.md#the-ten-limits-that-matter-most',
+    words: 'If its writes cannot be counted, a move cannot detect a quiet writer',
+    kinds: /writes are lost although the writers were stopped|a move loses writes without saying so/,
+    applies: (story, at) =>
+      story.serverless !== undefined &&
+      faultsBetween(story, 0, at + 15 * MINUTE_MS).some((fault) => isA(fault, 'unknownJob')),
+  },
+  {
     name: "a rollout that the old cluster's Region cannot see",
     place: 'docs/safety.md#a-cluster-that-a-restore-replaced',
     words: 'It waits 75 minutes if listed services in the other Region can reach the old cluster',

@@ -90,6 +90,16 @@ export const unknownClient = fault(
   },
 );
 
+export const unknownJob = fault(
+  1,
+  'job-keeps-writing',
+  'a job that nobody knows keeps writing',
+  (_, __, { mover: { writers } }) => {
+    writers.hasUnknownJob = true;
+    return () => Object.assign(writers, { hasUnknownJob: false });
+  },
+);
+
 export const allMoveActs: readonly Act[] = [
   ...moveActs,
   moveAsAdvised,
@@ -97,4 +107,5 @@ export const allMoveActs: readonly Act[] = [
   ...moveStops,
   ...cleanupStops,
   unknownClient,
+  unknownJob,
 ];

@@ -3,7 +3,15 @@ import { oneOf } from '../simulation/dice.ts';
 import type { Act } from './act.ts';
 import { type Moment, outages } from './acts.ts';
 import { cachesWithClients } from './fits.ts';
-import { cleanupActs, cleanupStops, moveActs, moveAsAdvised, moveStops, unknownClient } from './move-acts.ts';
+import {
+  cleanupActs,
+  cleanupStops,
+  moveActs,
+  moveAsAdvised,
+  moveStops,
+  unknownClient,
+  unknownJob,
+} from './move-acts.ts';
 import { getAct, routineActs } from './plots.ts';
 import { restoreAll } from './region-acts.ts';
 import type { Draw } from './region-plots.ts';
@@ -85,6 +93,7 @@ const moveSteps = (draw: Draw, { table, minute }: { table: readonly Act[]; minut
     ...sometimes(draw, 0.3, during(oneOf([outages, serviceActs, routineActs, interruptionActs], dice))),
     ...sometimes(draw, 0.15, during(cleanupActs)),
     ...sometimes(draw, 0.15, stepAt(draw, [unknownClient], { minutes: 'lasting' })),
+    ...sometimes(draw, 0.15, stepAt(draw, [unknownJob], { minutes: 10 })),
   ];
 };
 

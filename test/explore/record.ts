@@ -159,7 +159,7 @@ const recordClients = (stage: Stage, { story, wires }: News, writers: Writers): 
     const snapshot = snapshotOf(stage, { story, wires, applications, ...clients.look() });
     story.looks.push({ ...snapshot, cuts: listCuts(stage, wires) });
     ledger.follow(snapshot.cluster, now());
-    const isWriting = !story.isCache || writers.stoppedAt === undefined;
+    const isWriting = !story.isCache || writers.stoppedAt === undefined || writers.hasUnknownJob === true;
     if (isWriting) for (const each of applications) writeFromApplications(stage, story, each);
     if (story.isCache) useCache(stage, { story, before, snapshot, isWriting });
     if (story.isCache && before) recordStrayActs(stage, story, before);

@@ -16,7 +16,7 @@ import { classify, drawClass } from './fault-model.ts';
 import { hasGameDays, hasSeveralCaches, hasSpares, isDatastore, isServerless, originalOf } from './fits.ts';
 import type { Owner } from './fixed-host.ts';
 import { addPagerFault, drawIncidentChapters } from './incident-plots.ts';
-import { unknownClient } from './move-acts.ts';
+import { unknownClient, unknownJob } from './move-acts.ts';
 import { getShareOfMoves, moveChapters, wayHomeChapters } from './move-plots.ts';
 import { hardMoves, lastResort } from './moves.ts';
 import { plainActs } from './parameter-acts.ts';
@@ -134,7 +134,7 @@ const drawWithFixedHost = (draw: Draw): Sequence => {
   // `gdf move` does not enter an isolated network.
   const plot = networks.some(({ isolated }) => isolated) ? wayHomeChapters : moveChapters;
   const usual = drawSequence(draw);
-  const omitted = [...recordActs, ...[...serviceActs, ...plainActs, unknownClient].map(({ id }) => id)];
+  const omitted = [...recordActs, ...[...serviceActs, ...plainActs, unknownClient, unknownJob].map(({ id }) => id)];
   const chapters = chaptersOf(dice() < 0.25 ? withServerless(withMoves(usual, draw, plot), draw) : usual)
     .slice(0, 3)
     .map((each) => ({ ...each, steps: each.steps.filter(({ act }) => !omitted.includes(act)) }));

@@ -6,6 +6,8 @@ export interface Writers {
   restartedAt?: number;
   /** The operator does not know of a client that keeps its connection, and so does not restart it after a move. */
   hasUnknownClient?: boolean;
+  /** The operator does not know of a job, which keeps writing while the other writers are stopped. */
+  hasUnknownJob?: boolean;
   /** An application with a fixed host takes the place of the clients that keep their connections. */
   readonly hasFixedHost?: boolean;
 }

@@ -9,7 +9,7 @@ const untilCall = (stage: Stage, call: string) => stage.next(call, ({ name }) =>
 
 test('a move includes the latest writes, is not undone by repeating the command, and fails back once the old cluster is deleted', () =>
   told('cache-both-ways', async (stage, gdf) => {
-    expect(await gdf(`${move} --dry-run`)).toMatchObject(saying(0, /stop your writers.*Nothing changed/s));
+    expect(await gdf(`${move} --dry-run`)).toMatchObject(saying(0, /Stop your writers.*Nothing changed/s));
     await stage.caches.write(home, 'first');
     expect(await gdf(move)).toMatchObject(
       saying(0, /resolves to the new cluster, restart any clients.*gdf cleanup catalog-use1/s),

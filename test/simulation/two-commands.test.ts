@@ -126,10 +126,14 @@ test('status offers a rollback despite a newer backup, but not once the current 
     expect((await gdf('gdf status catalog')).text).not.toContain('waiting for a cutover');
   }));
 
-test('the report of a planned move does not assume that the writers kept running', () =>
+test.each([
+  ['--writers-stopped', /^no writes were counted/],
+  ['--keep-writing', /unless the writers were stopped/],
+])('the report of a move with %s claims no more than was counted', (option, note) =>
   told('spares', async (stage, gdf) => {
     shortenDelays(stage);
     await backUpAll(stage, gdf);
-    expect(await gdf(`gdf move --region ${away} --writers-stopped`)).toMatchObject({ status: 0 });
-    expect((await readReport(gdf)).figures[0]?.note).toMatch(/unless the writers were stopped/);
-  }));
+    expect(await gdf(`gdf move --region ${away} ${option}`)).toMatchObject({ status: 0 });
+    expect((await readReport(gdf)).figures[0]?.note).toMatch(note);
+  }),
+);

@@ -258,8 +258,13 @@ const wordings = {
 
   // A cutover to an existing cluster.
   Contents: quoted('warning'),
-  MissingWrites: define({ severity: 'loss' }, { id: text, dataFrom: Instant }, ({ id, dataFrom }) =>
-    formatMissingWrites(id, dataFrom),
+  MissingWrites: define(
+    { severity: 'loss' },
+    { id: text, dataFrom: Instant, isCounted: z.boolean().optional() },
+    ({ id, dataFrom, isCounted }) =>
+      isCounted
+        ? `${id} has the data as of ${formatDateTime(dataFrom)}. The run moves clients only if it counts no writes since then.`
+        : formatMissingWrites(id, dataFrom),
   ),
   NewerBackup: quoted('warning'),
   NothingRestored: define(

@@ -196,7 +196,12 @@ const planCutover = ({ request, situation, slot }: RestoreContext): RestorePlan 
   const counts = comparison ? [slot, findActiveSlot(situation)].flatMap((each) => each?.contents ?? []) : [];
   const notes = listNotes(
     ...counts.map((count) => ({ code: 'Contents', text: formatKeyCount(count) }) as const),
-    dataFrom !== undefined && !request.writersStopped && { code: 'MissingWrites', id, dataFrom },
+    dataFrom !== undefined && {
+      code: 'MissingWrites',
+      id,
+      dataFrom,
+      ...(request.writersStopped && { isCounted: true }),
+    },
     ...newerBackups.map((text) => ({ code: 'NewerBackup', text }) as const),
     isEmpty ? { code: 'StartsEmpty' } : { code: 'NothingRestored', id },
   );
