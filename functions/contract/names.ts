@@ -59,6 +59,8 @@ export const redisKeys = {
   fence: (tag: string, mark: string): string => `failover:fence:${mark}:{${tag}}`,
   /** The record of the last fence, for the paused Region, which does not know the marker. */
   lastFence: (tag: string): string => `failover:fence:{${tag}}`,
+  /** The shard's count of write commands at the start of a move. */
+  baseline: (tag: string): string => `failover:baseline:{${tag}}`,
   /** The published epoch, for clients. There is one key for the whole cache, on the shard that owns its slot. */
   primary: 'failover:primary',
 } as const;

@@ -144,7 +144,7 @@ export type PausePlan =
 
 interface PauseInput {
   readonly cutover: Cutover;
-  /** The pause that is in effect, or that a limit has ended. */
+  /** The pause that is in effect. */
   readonly previous: WritePause | undefined;
   readonly nodes: readonly NodeState[];
   readonly at: CacheAddress;
@@ -153,7 +153,7 @@ interface PauseInput {
 
 /** Plans the next lease, once the cutover's Region is known to be alive. */
 export const planPause = ({ cutover, previous, nodes, at, now }: PauseInput): PausePlan => {
-  const pausedNodes = previous?.endedBy ? [] : (previous?.nodes ?? []);
+  const pausedNodes = previous?.nodes ?? [];
   const primaries = nodes.flatMap((node) => {
     const { shard, primary, fence, usedMemory } = node;
     if (!primary || usedMemory === undefined || !isCoveredBy(cutover, node)) return [];
@@ -168,7 +168,7 @@ export const planPause = ({ cutover, previous, nodes, at, now }: PauseInput): Pa
   if (primaries.length === 0) return { kind: 'resume' };
   // A node that did not respond may still be paused, and must be unpaused later.
   const silentNodes = pausedNodes.filter(({ shard }) => !nodes.some((node) => node.shard === shard));
-  const since = previous && !previous.endedBy ? previous.since : now.toISOString();
+  const since = previous?.since ?? now.toISOString();
   const records = [...primaries.map(({ record }) => record), ...silentNodes];
   return { kind: 'pause', pause: { ...cutover, since, until: now.getTime() + longLeaseMs, at, nodes: records } };
 };

@@ -134,3 +134,19 @@ test.each<[guard: string | undefined, what: string, CallResult<FenceResponse>]>(
 ])('%s blocks a switchover if %s', (guard, _, result) => {
   expect(findFenceBlocker(result)?.guard).toBe(guard);
 });
+
+test('a limit blocks a fence, or ends it as evidence of loss', () => {
+  expect(findFenceBlocker(answer({ marked: false, refusal: 'PAUSECLIENTS' }))).toEqual({
+    guard: 'FenceUnavailable',
+    reason: expect.stringContaining('half of its connections are in use'),
+  });
+  expect(renewed({ marked: false, refusal: 'PAUSEMEMORY' })).toMatchObject({
+    hasLapsed: true,
+    broken: expect.stringContaining('a tenth of its memory'),
+  });
+});
+
+test('a renewal does not shorten an extended lease', () => {
+  const until = now + 150 * second;
+  expect(renewed({}, { ...held, until }).until).toBe(until);
+});

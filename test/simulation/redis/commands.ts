@@ -4,6 +4,7 @@ import type { Node } from './node.ts';
 import { refusals, replyError } from './refusals.ts';
 import {
   clientsSection,
+  commandStatsSection,
   keyspaceSection,
   memorySection,
   persistenceSection,
@@ -60,6 +61,7 @@ const info = ({ node, args, now, random, backlogBytes }: Running): string => {
   if (section.toLowerCase() === 'persistence') return persistenceSection(node);
   if (section.toLowerCase() === 'memory') return memorySection(node);
   if (section.toLowerCase() === 'clients') return clientsSection(node);
+  if (section.toLowerCase() === 'commandstats') return commandStatsSection(node);
   if (section.toLowerCase() === 'keyspace') return keyspaceSection(node, now);
   if (!['replication', 'default', 'all', 'everything'].includes(section.toLowerCase())) return '';
   return replicationSection(node, now, backlogBytes);
