@@ -17,10 +17,7 @@ const scenarios: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
   },
 };
 
-/**
- * Measures how long a client that follows the key keeps writing to a replaced primary, if that is the only member it
- * can reach.
- */
+/** Measures how long a replaced primary acknowledges the writes of a client with a fixed host. */
 export const fencing = async (): Promise<void> => {
   const rows: Row[] = [];
   for (const [story, play] of Object.entries(scenarios)) {
@@ -52,13 +49,12 @@ const measure = async (
 ): Promise<number> => {
   let lostSeconds = 0;
   const playAndWrite = async (stage: Stage): Promise<void> => {
-    const { primary, see, caches } = stage;
+    const { primary, caches } = stage;
     await stage.advance(Math.round(stage.random() * minute));
     await play(stage);
     const since = stage.now();
     while (stage.now() - since < 4 * minute) {
-      const isAcknowledged = see.announced(primary)?.endsWith(primary) && (await caches.write(primary, 'order'));
-      if (isAcknowledged) lostSeconds = Math.ceil((stage.now() - since) / second);
+      if (await caches.write(primary, 'order')) lostSeconds = Math.ceil((stage.now() - since) / second);
       await stage.advance(second);
     }
   };

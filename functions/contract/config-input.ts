@@ -159,7 +159,8 @@ type DatastoreInput = {
   plainParameters?: boolean | undefined;
   /**
    * Also announces the primary in the cache key `failover:primary`, so that clients can follow a failover without
-   * calling any AWS API. Turn it off only if your applications cannot tolerate that key.
+   * calling any AWS API. It also lets a Region pause writes to a primary that a failover has replaced. Turn it off only
+   * if your applications cannot tolerate that key.
    * @default true
    */
   announcePrimary?: boolean | undefined;
@@ -252,7 +253,8 @@ type PolicyInput = {
   promotion?: number | undefined;
   /**
    * How long a switchover may pause writes, in seconds. If the secondary has not been promoted by then, the old primary
-   * starts accepting writes again. Those writes may be lost. Allow more time than a promotion takes.
+   * starts accepting writes again. Those writes may be lost. Allow more time than a promotion takes. During a network
+   * partition, the old primary's Region holds the pause for up to 15 minutes instead.
    * @default 180
    */
   freeze?: number | undefined;

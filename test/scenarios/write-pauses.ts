@@ -174,12 +174,9 @@ export const writePauses: readonly Scenario[] = [
     await expectGdfOutput(stage, `gdf pause sessions --region ${home} --until 30m`, { status: 0, words: /./ });
   }),
   ends('by-itself', 'its FenceCache function is deleted', ({ functions }) => functions.remove(home, 'FenceCache')),
-  ends(
-    'before-keys-are-evicted',
-    'its memory use grows by a tenth of its limit',
-    fillMemory,
-    ['were resumed because the waiting writes had filled a tenth of its memory'],
-  ),
+  ends('before-keys-are-evicted', 'its memory use grows by a tenth of its limit', fillMemory, [
+    'were resumed because the waiting writes had filled a tenth of its memory',
+  ]),
   {
     name: 'pause-ends-when-the-witness-is-lost',
     about: 'During a partition, an old primary stays paused only while the witness reaches its successor.',
@@ -213,7 +210,8 @@ export const writePauses: readonly Scenario[] = [
   },
   {
     name: 'pause-never-starts-after-a-reverted-promotion',
-    about: "ElastiCache reverts a promotion during a partition: its epoch stays in DNS, and the only primary isn't paused.",
+    about:
+      "ElastiCache reverts a promotion during a partition: its epoch stays in DNS, and the only primary isn't paused.",
     shape: 'default',
     play: async (stage) => {
       stage.elasticache.behaviour.promotion = 'taken-back';
@@ -224,7 +222,7 @@ export const writePauses: readonly Scenario[] = [
   },
   {
     name: 'pause-ends-with-a-separation',
-    about: "A paused old primary is removed from its Global Datastore: it keeps its data, and accepts writes again.",
+    about: 'A paused old primary is removed from its Global Datastore: it keeps its data, and accepts writes again.',
     play: async (stage) => {
       await pauseOldPrimary(stage);
       await untilSettled(stage);

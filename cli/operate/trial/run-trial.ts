@@ -80,7 +80,9 @@ const formatWarningLines = ({ name, home, standby, limit, datastore }: Trial): r
   `It takes about ${limit >= longPauseLimit ? 30 : 20} minutes, and writes pause four times:`,
   '  three times for a promotion, which can take a minute or two',
   `  once for an outage of ${limit >= longPauseLimit ? longPauseMs / 1000 : datastore.policy.persistence} to ${limit} s, and the promotion after it`,
-  ...(limit >= longPauseLimit ? [] : [`To test a pause of ten minutes too, set gameDays.outageLimit to ${longPauseLimit} or more.`]),
+  ...(limit >= longPauseLimit
+    ? []
+    : [`To test a pause of ten minutes too, set gameDays.outageLimit to ${longPauseLimit} or more.`]),
   { text: 'Stopping a game day execution can lose writes. Ctrl-C stops only gdf.', style: 'warn' },
 ];
 

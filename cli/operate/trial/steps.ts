@@ -117,7 +117,10 @@ export const runTrialSteps = async (
   printHeading(4, 'a game day with an outage');
   await waitUntilAvailable(session, watcher);
   const minPauseMs = limit >= longPauseLimit ? longPauseMs : undefined;
-  if (minPauseMs) terminal.printMessage('This outage lasts ten minutes. Do not approve the failover when it pages you: gdf shows the request afterwards.');
+  if (minPauseMs)
+    terminal.printMessage(
+      'This outage lasts ten minutes. Do not approve the failover when it pages you: gdf shows the request afterwards.',
+    );
   const { onStep, finish } = handleGameDayOutage(session, { requestedBy, approval: yes ? 'give' : 'ask', minPauseMs });
   const approvalOptions = {
     name,

@@ -39,7 +39,7 @@ export const comments: Readonly<Record<string, string>> = {
   ecsServices:
     'The ECS services to restart when the endpoint changes. List a service once it reads its host from the failover parameters, or RestartWouldFail pages you after an hour. Its tasks need a NAT gateway or an interface endpoint for Systems Manager (ssm). gdf checklist has the steps. gdf cannot detect hosts in secrets, files or images. See docs/restart.md.',
   announcePrimary:
-    'Stores the primary Region in the failover:primary key, so that clients can query the caches to find the primary. See docs/clients.md.',
+    'Stores the primary Region in the failover:primary key, so that clients can query the caches to find the primary, and pauses writes to a replaced primary. See docs/clients.md.',
 };
 
 /** A choice that the user must make for each datastore, because gdf cannot detect whether the VPCs are peered. */

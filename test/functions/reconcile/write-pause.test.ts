@@ -104,7 +104,11 @@ const withoutWest = { ...groupView(east), members: groupView(east).members.filte
 
 test.each<[string, Given, boolean]>([
   ['its former secondary has published itself', replaced, true],
-  ['only DNS shows that', { other: failed('dark'), theirs: 'dark', rest: { recordEpoch: answered(later.epoch) } }, true],
+  [
+    'only DNS shows that',
+    { other: failed('dark'), theirs: 'dark', rest: { recordEpoch: answered(later.epoch) } },
+    true,
+  ],
   ['its own API reports it as a secondary', { ...replaced, own: seen(east), known: { secondaries: [] } }, true],
   ['the other Region was never demoted', { ...replaced, known: { secondaries: [] } }, false],
   ['the evidence is indirect', { other: failed('dark'), theirs: 'dark', mine: later }, false],
@@ -132,7 +136,12 @@ const moving = { ...modifying, rest: hung };
 test.each<[string, Given, NodeState, boolean]>([
   ['is held once the API reports a change', moving, fenced(), true],
   ['is held in a named deployment', moving, fenced({ mark: markOf('staging-failover') }), true],
-  ['is held in a Region without an intent', { ...moving, rest: { ...hung, incident: { datastore: 's' } } }, fenced(), true],
+  [
+    'is held in a Region without an intent',
+    { ...moving, rest: { ...hung, incident: { datastore: 's' } } },
+    fenced(),
+    true,
+  ],
   ['stays held while the API is ahead of the nodes', { own: seen(east), writePause: switchoverPause }, fenced(), true],
   ['is not held before its call', { rest: hung }, fenced(), false],
   ['is not started again', modifying, fenced(), false],
@@ -169,8 +178,11 @@ test('without its API, a Region uses only a parameter that points to itself', ()
   expect(find({ member: failed('dark'), localParameter: markVerified(later) })).toBeUndefined();
 });
 
-const plan = (nodes: readonly NodeState[], previous?: WritePause, cause: Parameters<typeof planPause>[0]['cutover'] = cutover) =>
-  planPause({ cutover: cause, previous, nodes, at, now: new Date(now) });
+const plan = (
+  nodes: readonly NodeState[],
+  previous?: WritePause,
+  cause: Parameters<typeof planPause>[0]['cutover'] = cutover,
+) => planPause({ cutover: cause, previous, nodes, at, now: new Date(now) });
 
 test('a renewal keeps the start of the pause, the memory use at that time, and a node that does not respond', () => {
   const previous = { ...pause, nodes: [...pause.nodes, { shard: '1', process: 'p2', stream: 's2', usedMemory: 7 }] };

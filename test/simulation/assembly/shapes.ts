@@ -310,6 +310,8 @@ const datastoreOf = (
     profile,
     plainParameters: shape === 'plain',
     announcePrimary: shape !== 'plain',
-    ...((shape === 'game-days' || gameDays) && { gameDays: { home: home.region, outageLimit: gameDays === 'long' ? 720 : outageLimit } }),
+    ...((shape === 'game-days' || gameDays) && {
+      gameDays: { home: home.region, outageLimit: gameDays === 'long' ? 720 : outageLimit },
+    }),
   };
 };
