@@ -60,9 +60,32 @@ export const findLocalAddress = (observation: Observation): CacheAddress | undef
   return target ? { host: target.host, port: target.port, tls: target.tls, cluster: target.cluster } : undefined;
 };
 
-/** Finds the cutover that justifies a pause, provided that its Region is alive. A replacement has no time limit. */
-export const findCutover = (pass: PassView, nodes: readonly NodeState[]): Cutover | undefined =>
-  findReplacement(pass) ?? findSwitchover(pass.observation, nodes);
+/**
+ * Lists the cutovers that justify a pause, provided that their Region is alive. A replacement comes first, because it
+ * has no time limit. A switchover's target is published before its API reports it as the primary, so both may apply.
+ */
+export const listCutovers = (pass: PassView, nodes: readonly NodeState[]): readonly Cutover[] =>
+  [findReplacement(pass), findSwitchover(pass.observation, nodes)].filter((cutover) => cutover !== undefined);
+
+/**
+ * Whether a run may be holding the same pause. A node has only one, so unpausing it would make that run lose writes. A
+ * pause without evidence is then left to expire, unless an operator has asked to resume writes during a partition.
+ */
+export const isSharedWithRun = (
+  observation: Observation,
+  { pause, nodes }: { readonly pause: WritePause; readonly nodes: readonly NodeState[] },
+): boolean => {
+  const { automation, groups } = observation;
+  const isTurnedOff = automation !== 'unreadable' && !mayAct(automation);
+  if (isTurnedOff && groups.get(pause.to)?.outcome !== 'answered') return false;
+  return nodes.length === 0 ? pause.reason === 'switchover' : findRecentFence(observation, nodes) !== undefined;
+};
+
+/** A run in this Region overrules any fence that was raised before it. */
+const findRecentFence = ({ readAt, incident }: Observation, nodes: readonly NodeState[]): FenceRecord | undefined => {
+  const since = Math.max(readAt - maxSwitchoverPauseMs, Date.parse(incident.intent?.calledAt ?? '1970'));
+  return nodes.flatMap((node) => node.fence ?? []).find(({ raisedAt }) => raisedAt > since);
+};
 
 /** Lists the Regions that have reported themselves as secondaries since this Region became the primary. */
 export const listFormerSecondaries = ({ observation, state }: PassView): Region[] => {
@@ -114,13 +137,11 @@ const hasHungWrite = ({ localRegion, localParameter, touchResult }: Observation)
 };
 
 const findSwitchover = (observation: Observation, nodes: readonly NodeState[]): Cutover | undefined => {
-  const [fence] = nodes.flatMap((node) => node.fence ?? []);
+  const fence = findRecentFence(observation, nodes);
   if (!fence || !mayHoldSwitchover(observation)) return undefined;
-  const { readAt, incident, groups, localRegion } = observation;
+  const { groups, localRegion } = observation;
   const to = getSwitchoverTarget(fence);
-  const isCurrent =
-    readAt - fence.raisedAt < maxSwitchoverPauseMs && Date.parse(incident.intent?.calledAt ?? '1970') < fence.raisedAt;
-  return to !== undefined && to !== localRegion && groups.has(to) && isCurrent
+  return to !== undefined && to !== localRegion && groups.has(to)
     ? { reason: 'switchover', to, cutover: fence.mark }
     : undefined;
 };

@@ -66,7 +66,12 @@ test('each function may only call the mutating actions on this list', () => {
     'cloudwatch:SetAlarmState cloudwatch:us-west-2::alarm:failover-sessions-primary-reachable': ['TryAlarmPath'],
     'lambda:InvokeFunction lambda:us-west-2::function:failover-TouchCache-sessions': touching,
     'lambda:InvokeFunction lambda:us-east-1::function:failover-FenceCache-sessions': fencing,
-    'lambda:InvokeFunction lambda:us-west-2::function:failover-FenceCache-sessions': [...fencing, 'Reconcile'].sort(),
+    'lambda:InvokeFunction lambda:us-west-2::function:failover-FenceCache-sessions': [
+      ...fencing,
+      'Probe',
+      'PromoteRegion',
+      'Reconcile',
+    ].sort(),
     'lambda:InvokeFunction lambda:eu-west-1::function:failover-Witness': [
       'AssessHealth',
       'PromoteRegion',

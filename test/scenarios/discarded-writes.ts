@@ -23,7 +23,7 @@ export const discardedWrites: readonly Scenario[] = [
       await stage.advance(2 * minute);
       stage.elasticache.delays.resync = 6 * minute;
       stage.network.heal(home);
-      await untilPaged(stage, 'NotDemoted: the cache in us-east-1 accepted a test write', 6 * minute);
+      await untilPaged(stage, 'NotDemoted: the cache in us-east-1 is paused but is still a primary', 6 * minute);
       if (stage.see.pages().some(({ detail }) => String(detail?.subject).endsWith(`${home} rejoined`)))
         throw new Error('the all-clear came before the demotion');
       await expectGdfOutput(stage, 'gdf status sessions', { status: 1, words: /NotDemoted/ });

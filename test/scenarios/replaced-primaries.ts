@@ -53,6 +53,8 @@ export const replacedPrimaries: readonly Scenario[] = [
     shape: 'default',
     play: async (stage) => {
       const { primary, preferred, network, see } = stage;
+      // A paused cache cannot be flushed. For a cache user that may not pause it, only the key stops any client.
+      stage.caches.nemesis.ail(stage.caches.clusterIn(primary), 'no-pause');
       await failOverDuringPartition(stage);
       await untilInDns(stage);
       await untilFenced(stage);

@@ -257,6 +257,36 @@ export const writePauses: readonly Scenario[] = [
     expect: { promotions: 1, primary: standby },
   },
   {
+    name: 'switchover-outlasts-a-blind-pass',
+    about: 'The old Region takes over the pause, and then cannot read its API: it leaves the pause to the run.',
+    play: async (stage) => {
+      stage.elasticache.delays.promotionWritable = 130 * second;
+      stage.elasticache.delays.promotionVisible = 140 * second;
+      await stage.people.start(standby, { mode: 'switchover', requestedBy: 'ada' });
+      await stage.until('the record', () => stage.see.incident(home).writePause !== undefined, { within: nextPassMs });
+      stage.faults.add({ service: 'elasticache', region: home, function: 'Reconcile' }, { kind: '500-before' });
+      await stage.functions.invoke(home, 'Reconcile', { follow: true });
+      await untilPaged(stage, 'SWITCHED OVER', 5 * minute);
+    },
+    expect: { promotions: 1, primary: standby, pages: ['No acknowledged writes were lost.'] },
+  },
+  {
+    name: 'pause-ends-with-gdf-pause-during-a-switchover',
+    about: 'An operator runs the command in the WritesPaused page: writes resume at the next pass.',
+    shape: 'default',
+    dns: 'none',
+    play: async (stage) => {
+      await partitionDuringSwitchover(stage);
+      await untilPaged(stage, `gdf pause sessions --region ${home}`, 3 * minute);
+      await stage.people.setAutomationSwitch(home, 'off');
+      await stage.functions.invoke(home, 'Reconcile', { follow: true });
+      await expectWrite(stage, home, 'after-the-pause');
+      await stays(stage, 'unpaused', 2 * minute);
+      await stage.people.setAutomationSwitch(home, undefined);
+      await stays(stage, 'unpaused', 2 * minute);
+    },
+  },
+  {
     name: 'pause-ends-after-15-minutes-of-a-switchover',
     about: 'A partition after the call of a switchover outlasts the limit: writes resume, and the risk is paged.',
     shape: 'default',

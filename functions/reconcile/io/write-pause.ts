@@ -12,13 +12,13 @@ import { findActivePause, getObservedPause } from '../../state/write-pause.ts';
 import type { ObservedPass, Pass, ReconcilePorts } from '../pass.ts';
 import {
   type Cutover,
-  findCutover,
   findLocalAddress,
   hasObsoleteRecord,
   isAliveForWitness,
+  isSharedWithRun,
+  listCutovers,
   listReleasedNodes,
   mayNeedPause,
-  type PausePlan,
   planPause,
 } from '../write-pause.ts';
 
@@ -37,15 +37,15 @@ export const reviewPause = async (
     await ports.journal.updateWritePause(pass.name, { from: observation.incident.writePause, to: undefined });
   if (!pause) return observed;
   const { nodes } = await invokePause(ports, observation, { at: pause.at, nodes: pause.nodes, act: 'inspect' });
-  const cutover = findCutover(observed, nodes);
-  const plan: PausePlan =
-    cutover && (await isAlive(ports, pass, { observation, cutover }))
-      ? planPause({ cutover, previous: pause, nodes, at: pause.at, now: ports.clock.now() })
-      : { kind: 'resume' };
-  if (plan.kind === 'resume')
-    return (await resume(ports, observation, { pause, endedBy: plan.limit })) ? undefined : observed;
+  const cutover = await findLiveCutover(ports, pass, { observation, cutovers: listCutovers(observed, nodes) });
+  const plan = cutover && planPause({ cutover, previous: pause, nodes, at: pause.at, now: ports.clock.now() });
+  const isShared = isSharedWithRun(observation, { pause, nodes });
+  const limit = plan?.kind === 'resume' ? plan.limit : undefined;
+  if (plan?.kind !== 'pause' && (limit || !isShared))
+    return (await resume(ports, observation, { pause, endedBy: limit })) ? undefined : observed;
   await resumeReleasedNodes(ports, observation, { pause, nodes });
-  const writePause = await applyLease(ports, observation, { from: pause, to: plan.pause });
+  if (plan?.kind !== 'pause') return observed;
+  const writePause = await applyLease(ports, observation, { from: pause, to: plan.pause, isShared });
   return writePause && withPause(observed, writePause);
 };
 
@@ -64,12 +64,16 @@ export const startPause = async <T extends ObservedPass>(
   const stored = observation.incident.writePause;
   const { nodes, detail } = await invokePause(ports, observation, { at, nodes: [], act: 'inspect' });
   if (detail !== undefined) ports.log.warn('could not inspect every node', { datastore: pass.name, reason: detail });
-  const cutover = findCutover(observed, nodes);
-  if (!cutover || (stored?.endedBy && stored.cutover === cutover.cutover)) return observed;
-  if (!nodes.some(({ primary }) => primary) || !(await isAlive(ports, pass, { observation, cutover }))) return observed;
+  const cutovers = listCutovers(observed, nodes).filter(
+    ({ cutover }) => !stored?.endedBy || stored.cutover !== cutover,
+  );
+  const cutover =
+    nodes.some(({ primary }) => primary) && (await findLiveCutover(ports, pass, { observation, cutovers }));
+  if (!cutover) return observed;
   const plan = planPause({ cutover, previous: undefined, nodes, at, now: ports.clock.now() });
   if (plan.kind === 'resume') return observed;
-  const result = await attemptOrUnknown(() => applyLease(ports, observation, { from: stored, to: plan.pause }));
+  const lease = { from: stored, to: plan.pause, isShared: isSharedWithRun(observation, { pause: plan.pause, nodes }) };
+  const result = await attemptOrUnknown(() => applyLease(ports, observation, lease));
   if (result.outcome !== 'answered')
     ports.log.warn('could not record the write pause', { datastore: pass.name, reason: result.detail });
   const writePause = valueOrUndefined(result);
@@ -107,6 +111,13 @@ const withPause = <T extends ObservedPass>(observed: T, writePause: WritePause):
   observation: { ...observed.observation, incident: { ...observed.observation.incident, writePause } },
 });
 
+interface Lease {
+  readonly from: WritePause | undefined;
+  readonly to: WritePause;
+  /** A run may be holding the same pause. */
+  readonly isShared: boolean;
+}
+
 /**
  * Records the lease, pauses the nodes, and then reads again what may have changed since the pass began. A run or an
  * operator may have resumed writes in the meantime, and this renewal must not undo that. Returns the pause that is in
@@ -115,37 +126,40 @@ const withPause = <T extends ObservedPass>(observed: T, writePause: WritePause):
 const applyLease = async (
   ports: ReconcilePorts,
   observation: Observation,
-  change: { readonly from: WritePause | undefined; readonly to: WritePause },
+  { from, to: pause, isShared }: Lease,
 ): Promise<WritePause | undefined> => {
   const { journal, clock, log } = ports;
   const { name } = observation;
-  const { to: pause } = change;
-  if (!(await journal.updateWritePause(name, change)))
+  if (!(await journal.updateWritePause(name, { from, to: pause })))
     return findActivePause(await journal.readIncident(name), clock.now().getTime());
   const { at, until, reason, to } = pause;
   const { nodes, detail } = await invokePause(ports, observation, { at, nodes: pause.nodes, until, act: 'pause' });
   log.info('writes paused', { datastore: name, reason, to, shards: nodes.length, detail });
   // A cache that denies the command is not paused, and the pages must not say that it is.
   const hasFailed = nodes.length === 0 && !getObservedPause(observation);
-  const isReleased = listReleasedNodes(pause, nodes).length === pause.nodes.length;
-  if (!hasFailed && !isReleased && (await isStillAllowed(ports, observation))) return pause;
+  const { isOverruled, isAllowed } = await readPermission(ports, observation);
+  const isReleased = isOverruled || listReleasedNodes(pause, nodes).length === pause.nodes.length;
+  if (!isReleased && (isShared || (isAllowed && !hasFailed))) return pause;
   const hasResumed = await resume(ports, observation, { pause });
   if (!hasResumed && hasFailed) await journal.updateWritePause(name, { from: pause, to: undefined });
   return hasResumed || hasFailed ? undefined : pause;
 };
 
-/** Whether automation is still on, and no run or pass has since given this Region a new epoch of its own. */
-const isStillAllowed = async (
+/** `isOverruled`: this Region has since taken a new epoch. `isAllowed`: the journal was read, and automation is on. */
+const readPermission = async (
   { journal, parameters, clock }: ReconcilePorts,
   { localRegion, name, datastore, incident }: Observation,
-): Promise<boolean> => {
+): Promise<{ readonly isOverruled: boolean; readonly isAllowed: boolean }> => {
   const [latest, read] = await Promise.all([
     attemptOrUnknown(() => journal.readIncident(name)),
     parameters.readSwitch(localRegion, name),
   ]);
   const { automation } = getEffectiveAutomation(datastore.policy.automation, { read, now: clock.now() });
-  if (latest.outcome !== 'answered' || !mayAct(automation)) return false;
-  return latest.value.epoch?.region !== localRegion || isSameEpoch(latest.value.epoch, incident.epoch);
+  const epoch = valueOrUndefined(latest)?.epoch;
+  return {
+    isOverruled: epoch?.region === localRegion && !isSameEpoch(epoch, incident.epoch),
+    isAllowed: latest.outcome === 'answered' && mayAct(automation),
+  };
 };
 
 const resume = async (
@@ -176,6 +190,15 @@ interface LivenessQuery {
   readonly observation: Observation;
   readonly cutover: Cutover;
 }
+
+const findLiveCutover = async (
+  ports: ReconcilePorts,
+  pass: Pass,
+  { observation, cutovers }: { readonly observation: Observation; readonly cutovers: readonly Cutover[] },
+): Promise<Cutover | undefined> => {
+  const results = await Promise.all(cutovers.map((cutover) => isAlive(ports, pass, { observation, cutover })));
+  return cutovers.find((_, index) => results[index]);
+};
 
 /** Whether the cutover's Region is alive now. Any failure means that it is not. */
 const isAlive = async (ports: ReconcilePorts, { settings }: Pass, query: LivenessQuery): Promise<boolean> => {

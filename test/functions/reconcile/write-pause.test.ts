@@ -6,10 +6,11 @@ import type { Problem } from '../../../functions/problems/problem.ts';
 import { buildPassState } from '../../../functions/reconcile/pass-state.ts';
 import { withWritePause } from '../../../functions/reconcile/pause-problems.ts';
 import {
-  findCutover,
   findLocalAddress,
   hasObsoleteRecord,
   isAliveForWitness,
+  isSharedWithRun,
+  listCutovers,
   listFormerSecondaries,
   listReleasedNodes,
   mayNeedPause,
@@ -118,7 +119,7 @@ test.each<[string, Given, boolean]>([
   ['its successor no longer lists it', { ...replaced, other: answered(withoutWest) }, false],
   ['its successor has separated', { ...replaced, theirs: { ...later, separated: true } }, false],
 ])('a primary counts as replaced, or not, if %s', (_, given, isReplaced) => {
-  expect(findCutover(passOf(given), [node])).toEqual(isReplaced ? cutover : undefined);
+  expect(listCutovers(passOf(given), [node])).toEqual(isReplaced ? [cutover] : []);
 });
 
 test('a Region remembers its secondaries until it becomes one', () => {
@@ -161,7 +162,25 @@ test.each<[string, Given, NodeState, boolean]>([
   ],
 ])("a switchover's pause %s", (_, given, state, isHeld) => {
   const expected = { ...switchover, cutover: state.fence?.mark };
-  expect(findCutover(passOf(given), [state])).toEqual(isHeld ? expected : undefined);
+  expect(listCutovers(passOf(given), [state])).toEqual(isHeld ? [expected] : []);
+});
+
+test('a switchover still justifies the pause once its target is published', () => {
+  expect(listCutovers(passOf({ ...moving, theirs: later }), [fenced()])).toEqual([cutover, switchover]);
+});
+
+const off = { automation: 'off' } as const;
+
+test.each<[string, Given, WritePause, readonly NodeState[], boolean]>([
+  ['a node has a recent fence', {}, pause, [fenced()], true],
+  ['the nodes of a switchover do not respond', {}, switchoverPause, [], true],
+  ['automation is off, and the run can reach the cache', { rest: off }, switchoverPause, [fenced()], true],
+  ['the switch is unreadable', { ...modifying, rest: { automation: 'unreadable' } }, pause, [fenced()], true],
+  ['automation is turned off during a partition', { ...modifying, rest: off }, switchoverPause, [fenced()], false],
+  ['the fence is 15 minutes old', {}, switchoverPause, [fenced({ raisedAt: ago(900) })], false],
+  ['no node has a fence', {}, pause, [node], false],
+])('a pause is left to a run, or not, if %s', (_, given, held, nodes, expected) => {
+  expect(isSharedWithRun(passOf(given).observation, { pause: held, nodes })).toBe(expected);
 });
 
 test('the witness must reach the Region, and find a successor to be the primary', () => {
