@@ -134,7 +134,9 @@ const applyLease = async (
     return findActivePause(await journal.readIncident(name), clock.now().getTime());
   const { at, until, reason, to } = pause;
   const { nodes, detail } = await invokePause(ports, observation, { at, nodes: pause.nodes, until, act: 'pause' });
-  log.info('writes paused', { datastore: name, reason, to, shards: nodes.length, detail });
+  const fields = { datastore: name, reason, to, shards: nodes.length, detail };
+  if (detail === undefined) log.info('writes paused', fields);
+  else log.warn('could not pause every node', fields);
   // A cache that denies the command is not paused, and the pages must not say that it is.
   const hasFailed = nodes.length === 0 && !getObservedPause(observation);
   const { isOverruled, isAllowed } = await readPermission(ports, observation);
