@@ -65,6 +65,16 @@ const countReads = (calls: readonly Entry[]): number => {
  */
 const READ_TOLERANCE = 12;
 
+/** A pass that pauses writes also reads the successor's cluster before, and the journal and the switch afterwards. */
+const PAUSE_READS = 3;
+
+/** Such a pass invokes `FenceCache` to inspect the nodes, and again to pause them. */
+const countPauseReads = (calls: readonly Entry[]): number => {
+  const invoked = calls.map(({ detail }) => String(asObject(detail?.input).FunctionName));
+  const fences = invoked.filter((name) => name.includes('-FenceCache-'));
+  return PAUSE_READS * new Set(fences.filter((name, index) => fences.indexOf(name) !== index)).size;
+};
+
 /** A waiting pass polls for 45 s, with a 5 s pause before each read. */
 const polling = { pauseMs: 5000, reads: 9 };
 
@@ -140,7 +150,7 @@ export const l05: Checker = {
     );
     return listPasses(record).flatMap((calls) => {
       const [first] = calls;
-      const reads = countReads(withoutPolling(calls));
+      const reads = countReads(withoutPolling(calls)) - countPauseReads(calls);
       if (!first || (reads <= limit && calls.length <= getMaxCalls(record))) return [];
       const message = `a Reconcile pass in ${first.region} at ${formatRunTime(record, first.at)} made ${calls.length} calls, including ${reads} successful reads; the limits are ${getMaxCalls(record)} and ${limit}`;
       return [{ id: 'L5', at: first.at, message, entries: [first] }];
