@@ -17,13 +17,23 @@ const scenarios: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
   },
 };
 
-/** Measures how long a replaced primary acknowledges the writes of a client with a fixed host. */
+/**
+ * Measures how long a replaced primary acknowledges writes: of any client, and of one that follows the key but can
+ * reach only that member.
+ */
 export const fencing = async (): Promise<void> => {
   const rows: Row[] = [];
   for (const [story, play] of Object.entries(scenarios)) {
-    const times: number[] = [];
+    const times: LostSeconds[] = [];
     for (let seed = 1; seed <= runs; seed++) times.push(await measure({ story, play }, seed));
-    rows.push({ scenario: story, 'median s': median(times), 'worst s': largest(times) });
+    const [any, key] = [times.map((lost) => lost.any), times.map((lost) => lost.key)];
+    rows.push({
+      scenario: story,
+      'any client: median s': median(any),
+      'worst s': largest(any),
+      'by the key: median s': median(key),
+      'its worst s': largest(key),
+    });
   }
   printTable(`Seconds of writes lost to a replaced primary, over ${runs} simulated runs per row`, rows);
 };
@@ -43,18 +53,27 @@ const failOverAndRecover = async (stage: Stage): Promise<void> => {
   stage.network.heal(stage.primary);
 };
 
+interface LostSeconds {
+  any: number;
+  key: number;
+}
+
 const measure = async (
   { story, play }: { readonly story: string; readonly play: (stage: Stage) => Promise<void> },
   seed: number,
-): Promise<number> => {
-  let lostSeconds = 0;
+): Promise<LostSeconds> => {
+  const lostSeconds = { any: 0, key: 0 };
   const playAndWrite = async (stage: Stage): Promise<void> => {
-    const { primary, caches } = stage;
+    const { primary, see, caches } = stage;
     await stage.advance(Math.round(stage.random() * minute));
     await play(stage);
     const since = stage.now();
     while (stage.now() - since < 4 * minute) {
-      if (await caches.write(primary, 'order')) lostSeconds = Math.ceil((stage.now() - since) / second);
+      const followsKey = see.announced(primary)?.endsWith(primary);
+      if (await caches.write(primary, 'order')) {
+        lostSeconds.any = Math.ceil((stage.now() - since) / second);
+        if (followsKey) lostSeconds.key = lostSeconds.any;
+      }
       await stage.advance(second);
     }
   };

@@ -158,6 +158,31 @@ export const writePauses: readonly Scenario[] = [
     },
   },
   {
+    name: 'pause-ends-at-the-demotion-without-reconcile',
+    about: 'Reconcile stops while its old primary is paused: Probe unpauses the node as soon as it is a replica.',
+    play: async (stage) => {
+      await pauseOldPrimary(stage, 100 * second);
+      stage.functions.kill(home, 'Reconcile');
+      const stop = stage.withdraw({ region: home, function: 'Reconcile' }, ({ sid }) => sid === 'FenceLocalCaches');
+      await stage.until('the demotion', () => !stage.see.acceptsWrites(home), { within: 2 * minute });
+      await untilResumed(stage, 15 * second);
+      stop();
+    },
+  },
+  {
+    name: 'pause-ends-if-its-reason-goes-meanwhile',
+    about: 'The automation switch becomes unreadable while a pass pauses the old primary: that pass resumes writes.',
+    play: async (stage) => {
+      await returnAfterFailover(stage, 5 * minute);
+      const isRecorded = (): boolean => stage.see.incident(home).writePause !== undefined;
+      await stage.until('the record', isRecorded, { within: nextPassMs, every: 1 });
+      stage.faults.add({ service: 'ssm', region: home, function: 'Reconcile' }, { kind: '500-before' });
+      await stage.until('the end of the pause', () => !isRecorded() && !stage.see.isPaused(home), {
+        within: 3 * second,
+      });
+    },
+  },
+  {
     name: 'pause-is-not-claimed-without-permission',
     about: 'The cache user may not pause clients: the old primary is paged as before, and no page claims a pause.',
     play: async (stage) => {
