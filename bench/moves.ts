@@ -101,6 +101,8 @@ const moveOnce = async (
     const unfollow = world.history.follow(({ kind, name, region }) => {
       if (kind === 'state' && name === 'PublishCache') publications += 1;
       isPublished ||= kind === 'effect' && name === 'ssm:PutParameter' && region === to;
+      // gdf would wait in real time for the other Region's next pass.
+      if (isPublished && kind === 'state' && name === 'CloseRestore') void world.invoke(from, 'WatchCaches');
       const isDue =
         (kind === 'state' && name === moment) ||
         (moment === 'the cutover' && publications === 2) ||
@@ -108,7 +110,8 @@ const moveOnce = async (
       if (isDue) write ??= client.set(key, '1');
     });
     const command = ['move', '--region', to, '--writers-stopped', '--yes'];
-    const { status } = await runGdf(command, { ...sandbox, ...clock.environment }).finally(unfollow);
+    const { status, out, err } = await runGdf(command, { ...sandbox, ...clock.environment }).finally(unfollow);
+    if (status !== 0 && !moment) console.error(`${err}${out}`);
     return { status, isWritten: (await write) === 'OK', hasMoved: isPublished };
   });
   if (moment && !isWritten) throw new Error(`the move ended before its stray write at ${moment}`);

@@ -2,7 +2,8 @@ import type { CommandStats } from '../contract/write-count.ts';
 
 /**
  * The commands that never change data. Any other command counts as a write, including one that a later engine adds. A
- * script or a transaction is harmless in itself, because its commands are counted under their own names.
+ * script or a transaction is harmless in itself, because its commands are counted under their own names. The last line
+ * has the commands that only ElastiCache itself may run.
  */
 export const harmlessCommands: ReadonlySet<string> = new Set(
   `get mget getrange substr strlen lcs getbit bitcount bitpos bitfield_ro pfcount
@@ -21,7 +22,7 @@ export const harmlessCommands: ReadonlySet<string> = new Set(
   publish spublish subscribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe pubsub
   auth hello select ping echo quit reset client readonly readwrite asking
   info role time lolwut command config acl cluster clusterscan slowlog commandlog latency monitor lastsave
-  replconf psync sync save bgsave`.split(/\s+/),
+  replconf psync sync save bgsave bgrewriteaof replicaof slaveof debug`.split(/\s+/),
 );
 
 /** Parses `INFO server` and `INFO commandstats`. Undefined if the server does not report them. Pure. */
