@@ -5,7 +5,7 @@ import type { CommandStats } from '../contract/write-count.ts';
  * script or a transaction is harmless in itself, because its commands are counted under their own names. The last line
  * has the commands that only ElastiCache itself may run.
  */
-export const harmlessCommands: ReadonlySet<string> = new Set(
+const harmlessCommands: ReadonlySet<string> = new Set(
   `get mget getrange substr strlen lcs getbit bitcount bitpos bitfield_ro pfcount
   exists type ttl pttl expiretime pexpiretime scan keys randomkey dbsize dump touch object memory sort_ro
   hget hmget hgetall hkeys hvals hlen hexists hstrlen hscan hrandfield httl hpttl hexpiretime hpexpiretime
@@ -37,6 +37,6 @@ export const parseCommandStats = (server: unknown, commandStats: unknown): Comma
   return { runId, infoCalls, writes: Object.fromEntries(calls.filter(([name, count]) => count > 0 && isWrite(name))) };
 };
 
-/** A subcommand is listed as `client|list`. */
-const isWrite = (name: string): boolean =>
-  !harmlessCommands.has(name) && !harmlessCommands.has(name.replace(/\|.*/, ''));
+/** A subcommand is listed as `client|list`. Valkey has added one that writes to an otherwise harmless command. */
+export const isWrite = (name: string): boolean =>
+  name === 'cluster|flushslot' || !(harmlessCommands.has(name) || harmlessCommands.has(name.replace(/\|.*/, '')));

@@ -3,7 +3,7 @@ import demo from '../../../failover.config.ts';
 import { countWrites } from '../../../functions/backups/restore/write-count.ts';
 import { TouchResponse } from '../../../functions/contract/touch.ts';
 import { touchCacheStep } from '../../../functions/handlers/touch-cache.ts';
-import { harmlessCommands } from '../../../functions/redis/command-stats.ts';
+import { isWrite } from '../../../functions/redis/command-stats.ts';
 import { aWorld } from '../a-world.ts';
 import { aServer } from './a-server.ts';
 
@@ -103,7 +103,5 @@ test('no command that the server flags as a write is listed as harmless', async 
   const { client } = await aCache();
   const writes: string[] = Object(await client.call('ACL', 'CAT', 'write'));
   expect(writes).toContain('set');
-  expect(writes.filter((name) => harmlessCommands.has(name) || harmlessCommands.has(name.replace(/\|.*/, '')))).toEqual(
-    [],
-  );
+  expect(writes.filter((name) => !isWrite(name))).toEqual([]);
 });
