@@ -1,5 +1,7 @@
 import { afterEach, expect, test } from '@jest/globals';
 import type { CacheConnection } from '../../../functions/middleware/cache-network.ts';
+import { parseCommandStats } from '../../../functions/redis/command-stats.ts';
+import { queueWrite } from '../../../functions/redis/queue-write.ts';
 import { classifyCacheFailure } from '../../../functions/shared/redis-errors.ts';
 import { parseReplicationInfo, pingBytes } from '../../../functions/shared/replication-info.ts';
 import type { Condition, ContractStage, LoneServer } from './contract-stage.ts';
@@ -130,6 +132,18 @@ export const testContract = (open: () => Promise<ContractStage>): void => {
     await stage.done(stage.sleep(320));
     expect(await call(eastHost, 'GET', 'a')).toBeNull();
     await stage.until(async () => (await call(westHost, 'DBSIZE')) === 0);
+  });
+
+  test('the statistics count each executed write command, also if it changes nothing, but no discarded one', async () => {
+    await begin();
+    const count = async () =>
+      parseCommandStats(await call(eastHost, 'INFO', 'server'), await call(eastHost, 'INFO', 'commandstats'))?.writes;
+    const { set = 0, del = 0 } = { ...(await count()) };
+    await call(eastHost, 'SET', 'a', '1');
+    await call(eastHost, 'GET', 'a');
+    await call(eastHost, 'DEL', 'missing');
+    await using(stage, eastHost, (node) => queueWrite(node, 'b'));
+    expect(await count()).toEqual({ set: set + 1, del: del + 1 });
   });
 
   test('while writes are paused, timestamps advance the offset, but the change count does not increase', async () => {
