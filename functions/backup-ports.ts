@@ -188,6 +188,7 @@ export type WatchPorts = Pick<
   BackupPorts,
   | 'clock'
   | 'clusters'
+  | 'executions'
   | 'functions'
   | 'journal'
   | 'log'

@@ -4,6 +4,7 @@ import { type CompletedCutover, emptyOrigin } from '../contract/lineage.ts';
 import type { Manifest } from '../contract/manifest.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { dayMs, formatDateTime } from '../shared/time.ts';
+import { isOldClusterBackupName } from './backup-names.ts';
 
 /** A backup found in one of this Region's buckets. */
 export interface StoredBackup {
@@ -40,7 +41,7 @@ export interface CompleteBackup extends StoredBackup {
   readonly manifest: Manifest;
 }
 
-export const isComplete = (backup: StoredBackup): backup is CompleteBackup =>
+export const isComplete = <Backup extends StoredBackup>(backup: Backup): backup is Backup & CompleteBackup =>
   backup.manifest !== undefined && backup.missing.length === 0;
 
 const newestFirst = (a: StoredBackup, b: StoredBackup): number => b.at - a.at;
@@ -127,6 +128,8 @@ export const chooseBackup = (
     );
   // During the minute of a cutover, both Regions may create a backup with the same name.
   const matches = backups.filter(({ name }) => name === requestedName).sort(newestFirst);
+  if (matches.length === 0 && isOldClusterBackupName(requestedName) && isPrintable(requestedName))
+    return { none: `${requestedName} is the name of an old cluster's backup, which can be loaded but not restored` };
   const names = backups.map(({ name }) => name).sort();
   return (
     matches.find(isComplete) ?? {

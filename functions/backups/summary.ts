@@ -3,14 +3,16 @@ import type { RestoreReport } from '../contract/restore.ts';
 import { isWarning } from './checks/findings.ts';
 
 /** Summarises a backup's outcome in one sentence. */
-export const formatBackupSummary = ({ cache, region, outcome }: BackupReport): string =>
-  ({
+export const formatBackupSummary = ({ cache: name, oldCluster, region, outcome }: BackupReport): string => {
+  const cache = oldCluster === undefined ? name : `the old cluster ${oldCluster}`;
+  return {
     complete: `The backup of ${cache} in ${region} is complete.`,
     doubtful: `The backup of ${cache} in ${region} is suspect.`,
     failed: `The backup run for ${cache} in ${region} failed.`,
     elsewhere: `No backup of ${cache} was created in ${region}.`,
     skipped: `No backup of ${cache} was created in ${region}.`,
-  })[outcome];
+  }[outcome];
+};
 
 /** Summarises a restore's outcome in one sentence. */
 export const formatRestoreSummary = ({

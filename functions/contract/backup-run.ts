@@ -24,6 +24,8 @@ export const BackupRequest = z.strictObject({
    * the node.
    */
   fromPrimary: z.boolean().optional(),
+  /** The ID of a cluster in this Region that clients have left. It is backed up instead of the active cluster. */
+  oldCluster: z.string().min(1).max(50).optional(),
 });
 
 /** The contents of the cache when the backup began. */
@@ -45,18 +47,20 @@ export const Backup = z
     accept: z.boolean(),
     afterMove: z.boolean().optional(),
     fromPrimary: z.boolean().optional(),
+    /** Set for the backup of an old cluster. `leftAt` is when clients were moved away from it. */
+    oldCluster: z.strictObject({ id: z.string(), leftAt: Instant }).optional(),
     openedAt: Instant,
     execution: Execution,
     /** If a scheduled run has not started its snapshot by this time, it leaves the backup to the next run. */
     skipAt: Instant.optional(),
     /** The reason that neither Region takes a backup. */
     refusal: z.string().optional(),
-    /** The reason that the cluster can never be backed up. The hourly check reports it, so the run does not. */
+    /** The reason that the cluster cannot be backed up. The hourly check or gdf reports it, so the run does not. */
     unsupported: z.string().optional(),
     /** The ID of the cluster that clients use, if it does not exist and its outage has an open incident. */
     deletedCluster: z.string().optional(),
     /**
-     * The cluster that clients use. Absent if that cluster is in another Region, because backups are only taken there.
+     * The cluster to back up. Absent if clients use a cluster in another Region, because backups are only taken there.
      */
     source: z
       .strictObject({
@@ -66,8 +70,12 @@ export const Backup = z
       })
       .optional(),
   })
-  // Without this check, a payload could store one cache's data under another cache's name.
-  .refine(({ cache, name }) => name.replace(/-\d{12}$/, '') === cache, 'expected the name of a backup of that cache');
+  // Without this check, a payload could store one cache's data under another cache's name, or an old cluster's data as
+  // the latest backup.
+  .refine(
+    ({ cache, name, oldCluster }) => name.replace(oldCluster ? /-old\d-\d{10}$/ : /-\d{12}$/, '') === cache,
+    'expected the name of a backup of that cache',
+  );
 export type Backup = z.infer<typeof Backup>;
 
 /** Output of the states that wait for ElastiCache. */
@@ -96,9 +104,12 @@ export type BackupState = z.infer<typeof BackupState>;
 export const BackupInput = z.strictObject({ state: BackupState });
 export type BackupInput = z.infer<typeof BackupInput>;
 
-/** Input of `CloseBackup`. `backup` is absent if `OpenBackup` failed. */
+/** Input of `CloseBackup`. If `OpenBackup` failed, the state has the request instead of `backup`. */
 export const CloseBackupInput = z.strictObject({
-  state: BackupState.partial({ backup: true }).extend({ cache: z.string().optional() }),
+  state: BackupState.partial({ backup: true }).extend({
+    cache: z.string().optional(),
+    oldCluster: z.string().optional(),
+  }),
   execution: z.string(),
 });
 export type CloseBackupInput = z.infer<typeof CloseBackupInput>;
@@ -114,6 +125,8 @@ export const BackupReport = z.strictObject({
   outcome: z.enum(['complete', 'doubtful', 'failed', 'elsewhere', 'skipped']),
   reason: z.string(),
   region: Region,
+  /** The ID of the cluster, if clients have left it. Such a backup says nothing about the active cluster. */
+  oldCluster: z.string().optional(),
   backup: z.string().optional(),
   dataFrom: Instant.optional(),
   keys: z.number().int().optional(),

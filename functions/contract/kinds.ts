@@ -53,7 +53,8 @@ export const getClusterKind = (config: Config, { region, id }: Cluster): Kind | 
  * node.
  */
 export const getBackupKind = ({ backups = {} }: Config, backup: string): Kind | undefined => {
-  const [, cache] = Object.entries(backups).find(([name]) => name === backup.replace(/-\d{12}$/, '')) ?? [];
+  const [, cache] =
+    Object.entries(backups).find(([name]) => name === backup.replace(/-(\d{12}|old\d-\d{10})$/, '')) ?? [];
   return cache && getKindTraits(cache).restoredAs;
 };
 

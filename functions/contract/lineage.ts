@@ -29,6 +29,8 @@ const RestoredCluster = z.object({
    * may be damaged.
    */
   isRollback: z.boolean().optional(),
+  /** The cluster was created for a planned move, while the previous one was serving clients. */
+  isPlanned: z.boolean().optional(),
   /** The time at which clients were moved to the cluster. */
   usedAt: Instant.optional(),
 });
@@ -80,6 +82,20 @@ const ShardContents = z.object({
 });
 export type ShardContents = z.infer<typeof ShardContents>;
 
+/** What `WatchCaches` knows about the stranded writes of a cluster that clients have left. */
+const StrandedWrites = z.object({
+  leftAt: Instant,
+  /** The minute of the last write that the active cluster may lack. Absent if there is none. */
+  writtenAt: Instant.optional(),
+  /** When the cluster was last found to have no data. */
+  emptyAt: Instant.optional(),
+  /** The last backup run that `WatchCaches` started. */
+  attempt: z.object({ at: Instant, isRetry: z.boolean() }).optional(),
+  /** The latest complete backup. A page may advise loading it while the parameter's `promotedAt` is `loadableAt`. */
+  backup: z.object({ name: z.string(), dataFrom: Instant, loadableAt: Instant.optional() }).optional(),
+});
+export type StrandedWrites = z.infer<typeof StrandedWrites>;
+
 /** A Region's record of one of its clusters. */
 export const ClusterRecord = z.object({
   /** The contents of the cluster when clients last used it, under any epoch. */
@@ -97,11 +113,16 @@ export const ClusterRecord = z.object({
   outageCheck: z.object({ at: Instant, keys: z.number().optional() }).optional(),
   /** Set from the creation of a cluster until it is added to `CompletedCutovers`. */
   restored: RestoredCluster.optional(),
+  /** Set from shortly after clients have left the cluster until they return or it is deleted. */
+  stranded: StrandedWrites.optional(),
 });
 export type ClusterRecord = z.infer<typeof ClusterRecord>;
 
 /** The key of the `CompletedCutovers` file. No release mistakes it for a backup, because its name has no timestamp. */
 export const getRestoresKey = (cache: string): string => `${cache}-restores.json`;
+
+/** The key of the file that starts the retention period of an old cluster's backup. */
+export const getReleaseKey = (backup: string): string => `${backup}/released.json`;
 
 const maxLosses = 5;
 

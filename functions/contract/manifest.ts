@@ -132,6 +132,8 @@ export const Manifest = z.object({
   fromReplica: z.boolean().optional(),
   /** The reason why the backup is suspect. A suspect backup is only restored if an operator specifies it by name. */
   doubt: z.string().optional(),
+  /** Set if the backup is of an old cluster: when clients were moved away from that cluster. */
+  leftAt: Instant.optional(),
   /** An operator confirmed that the cache contained the right data. */
   accepted: z.boolean().optional(),
   /** Every good backup from `since` on has had fewer than half the `peakKeys` keys without a TTL of the backup `peak`. */

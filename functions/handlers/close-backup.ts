@@ -3,6 +3,7 @@ import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backup-ports.ts';
 import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-rejected.ts';
 import { getBackupRecoveries, getBackupRecovery } from '../backups/recoveries.ts';
+import { buildOldClusterFailurePage } from '../backups/situation/stranded-writes.ts';
 import { formatBackupSummary } from '../backups/summary.ts';
 import { buildBackupPage } from '../backups/take/backup-page.ts';
 import { withFailureAdvice } from '../backups/take/failure-advice.ts';
@@ -24,12 +25,22 @@ type HandlerPorts = Pick<BackupPorts, 'bus' | 'clock' | 'log' | 'pager' | 'snaps
 
 /**
  * Task state `CloseBackup`: emits the result as an event, and pages if the backup failed or is suspect. A good
- * backup resolves the incidents of earlier ones. Safe to retry.
+ * backup of the active cluster resolves the incidents of earlier ones. Safe to retry.
  */
 export const closeBackup =
   ({ bus, clock, log, pager, snapshots }: HandlerPorts, { region, config }: Settings) =>
   async ({ state, execution }: CloseBackupInput): Promise<BackupReport | RejectedRunOutput> => {
-    const { backup, cache = 'a cache', error } = state;
+    const { backup, cache = 'a cache', oldCluster, error } = state;
+    if (!backup && oldCluster !== undefined) {
+      const failure = {
+        cache,
+        region,
+        oldCluster,
+        reason: error ? describeCaughtError(error) : 'no error was reported',
+      };
+      await pager.page(buildOldClusterFailurePage(failure, execution));
+      return withSummary('The backup could not start.', { ...failure, outcome: 'failed' as const });
+    }
     if (!backup) {
       const run = { workflow: names.backup, cache, region, execution, error };
       // A backup that cannot start on any scheduled run is a single problem.
@@ -53,7 +64,7 @@ export const closeBackup =
               state,
               config,
             }),
-            resolvedBy: getBackupRecovery({ ...state, backup }),
+            ...(!backup.oldCluster && { resolvedBy: getBackupRecovery({ ...state, backup }) }),
           }),
       }),
       machines: () => bus.emit({ type: 'Backup Closed', detail: report }),
@@ -62,7 +73,8 @@ export const closeBackup =
       ...(error && !state.manifest && !isUnexpectedFailure && { leftover: () => snapshots.remove(backup.name) }),
     });
     throwIfPageFailed(failed);
-    await pager.resolveRecovered([{ cache: report.cache, observe: () => getBackupRecoveries(report) }]);
+    if (!backup.oldCluster)
+      await pager.resolveRecovered([{ cache: report.cache, observe: () => getBackupRecoveries(report) }]);
     return withSummary(formatBackupSummary(report), report);
   };
 
@@ -73,7 +85,12 @@ const buildBackupReport = (
     ...facts
   }: { readonly region: Region; readonly closedAt: string; readonly isUnexpected: boolean },
 ): BackupReport => {
-  const base = { cache: backup.cache, ...facts, removed: pruned?.removed ?? [] };
+  const base = {
+    cache: backup.cache,
+    ...facts,
+    ...(backup.oldCluster && { oldCluster: backup.oldCluster.id }),
+    removed: pruned?.removed ?? [],
+  };
   if (error)
     return {
       ...base,

@@ -8,6 +8,7 @@ import type { LocalCache } from '../backups/cache-entry.ts';
 import { getBackedUpCache } from '../backups/cache-entry.ts';
 import { getIdIfSpare } from '../backups/clusters.ts';
 import { sumShardContents } from '../backups/contents.ts';
+import { openOldClusterBackup } from '../backups/io/old-cluster-source.ts';
 import { evaluateCacheParameters, readRegionClusters, resolveRecord } from '../backups/io/publish.ts';
 import { findCutoverHistory, recoverLostParameter } from '../backups/io/recover-parameter.ts';
 import { touchCluster } from '../backups/io/touch-cluster.ts';
@@ -74,6 +75,19 @@ export const openBackup =
     if (backupTime.getTime() > Date.parse(execution.startedAt) + schedulerSkewMs)
       throw new InvalidRequest(`scheduledAt: ${scheduledAt} is in the future; {"cache": "${name}"} is enough`);
     const now = ports.clock.now();
+    const { oldCluster: id, fromPrimary } = parsed.data;
+    if (id !== undefined) {
+      if (accept) throw new InvalidRequest('accept: the backup of an old cluster is never the last good backup');
+      const source = await openOldClusterBackup(ports, settings, { name, id, at: backupTime });
+      return {
+        cache: name,
+        accept,
+        ...(fromPrimary && { fromPrimary }),
+        execution,
+        openedAt: now.toISOString(),
+        ...source,
+      };
+    }
     // Half the interval, so that at most one scheduled run waits while another is using the cluster.
     const skipAt = new Date(now.getTime() + parseIntervalMs(cache.every) / 2).toISOString();
     return {

@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { clusters } from '../aws/clusters.ts';
+import { executions } from '../aws/executions.ts';
 import { functions } from '../aws/functions.ts';
 import { failFastJournal } from '../aws/journal.ts';
 import { objects } from '../aws/objects.ts';
@@ -72,6 +73,7 @@ export const watchCachesStep = step(
   {
     clock,
     clusters,
+    executions,
     functions,
     journal: failFastJournal,
     log,

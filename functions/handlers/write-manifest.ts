@@ -7,7 +7,7 @@ import type { BackupPorts, SnapshotView } from '../backup-ports.ts';
 import { getManifestKey, listBackupFiles } from '../backups/backup-names.ts';
 import { type BackedUpEntry, getBackedUpEntry } from '../backups/cache-entry.ts';
 import { markAbandonedClusterBackups, type StoredBackup } from '../backups/choose-backup.ts';
-import { readBackups } from '../backups/io/read-backups.ts';
+import { readAllBackups } from '../backups/io/read-backups.ts';
 import { readLosses, toClusterRecordKey } from '../backups/io/records.ts';
 import { compareWithPeak } from '../backups/peak.ts';
 import { buildManifest, markAccepted, withOriginalSettings } from '../backups/take/build-manifest.ts';
@@ -38,10 +38,12 @@ export const writeManifest =
     const { name, cache, accept } = backup;
     // Read the snapshot before the manifests, because another run deletes it after writing the manifest.
     const snapshot = await ports.snapshots.read(name);
-    const backups = await readBackups(ports, settings, cache);
+    const { backups, oldClusterBackups } = await readAllBackups(ports, settings, cache);
     // An earlier attempt, or another run in the same minute, may already have written the manifest. Only `accept`
     // changes it then.
-    const existingManifest = backups.find((stored) => stored.name === name && stored.bucket === bucket)?.manifest;
+    const existingManifest = [...backups, ...oldClusterBackups].find(
+      (stored) => stored.name === name && stored.bucket === bucket,
+    )?.manifest;
     const { isQuiet, ...manifestResult }: WrittenManifest =
       existingManifest ?? (await createManifest(ports, settings, { backup, bucket, snapshot, backups }));
     const manifest = accept ? markAccepted(manifestResult) : manifestResult;
@@ -78,6 +80,8 @@ const createManifest = async (
   const files = listBackupFiles(name, objects);
   const exportResult = { region, source, snapshot, bucket, files, group, tags, earlierBackups: backups };
   const { manifest, takenAt } = buildManifest(backup, exportResult);
+  // It is not compared with other backups, because it replaces none of them.
+  if (backup.oldCluster) return { ...manifest, leftAt: backup.oldCluster.leftAt };
   const history = {
     cache: cacheEntry.cache,
     backups: markAbandonedClusterBackups(backups, inUse),

@@ -1,10 +1,14 @@
 import { getExpiryWarning } from '../../../functions/backups/advice/expiry.ts';
+import { isOldClusterBackupName } from '../../../functions/backups/backup-names.ts';
 import {
   findLatestGoodBackup,
   getBackupBytes,
   isComplete,
   type StoredBackup,
 } from '../../../functions/backups/choose-backup.ts';
+import { findSavedWrites } from '../../../functions/backups/old-clusters/backups.ts';
+import { adviseOnSavedWrites } from '../../../functions/backups/situation/stranded-writes.ts';
+import type { Advice } from '../../../functions/contract/advice.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
@@ -37,6 +41,8 @@ interface BackupEntry {
   /** The files that are missing, replaced or unreadable, for each Region that has the manifest. */
   readonly missing: Readonly<Record<Region, readonly string[]>>;
   readonly doubt: string | undefined;
+  /** Set for the backup of an old cluster: its ID, or null without a manifest. No restore uses such a backup. */
+  readonly oldCluster?: string | null;
 }
 
 type RegionalBackup = StoredBackup & { readonly region: Region };
@@ -46,8 +52,8 @@ export const buildBackupList = (
   [name, cache]: readonly [string, BackedUpCache],
   regionBackups: readonly RegionBackups[],
 ): BackupList => {
-  const allCopies = regionBackups.flatMap(
-    ({ region, backups }) => valueOrUndefined(backups)?.map((item) => ({ ...item, region })) ?? [],
+  const allCopies = regionBackups.flatMap(({ region, backups, oldClusterBackups = [] }) =>
+    [...(valueOrUndefined(backups) ?? []), ...oldClusterBackups].map((item) => ({ ...item, region })),
   );
   const getEarliestTime = (copies: readonly RegionalBackup[]): number => Math.min(...copies.map(({ at }) => at));
   const defaultBackups = regionBackups.flatMap(({ region, backups }) =>
@@ -79,6 +85,7 @@ const toBackupEntry = ([backup, copies]: readonly [string, readonly RegionalBack
       copies.flatMap(({ region, missing }) => (missing.length > 0 ? [[region, missing]] : [])),
     ),
     doubt: manifests.find(({ doubt }) => doubt !== undefined)?.doubt,
+    ...(isOldClusterBackupName(backup) && { oldCluster: manifest?.clusterId ?? null }),
   };
 };
 
@@ -89,7 +96,9 @@ export const formatBackupListLines = ({ cache, backups, restoreTakes, unread }: 
     return [title, unread.length > 0 ? '  No backups could be read.' : '  There are no backups yet.'];
   const regionsByBackup = Map.groupBy(Object.keys(restoreTakes), (region) => restoreTakes[region]);
   // For a few minutes, one Region may lack a new backup, or not know that one is suspect.
-  const latest = backups.find(({ completeIn, doubt }) => completeIn.length > 0 && doubt === undefined);
+  const latest = backups.find(
+    ({ completeIn, doubt, oldCluster }) => completeIn.length > 0 && doubt === undefined && oldCluster === undefined,
+  );
   const rows = backups.map((item) => toRow(item, item === latest));
   const notes = [
     ...(latest ? [`* ${latest.backup} is the last good backup.`] : []),
@@ -99,9 +108,29 @@ export const formatBackupListLines = ({ cache, backups, restoreTakes, unread }: 
         : `A restore in ${regions.join(' or ')} would not find a complete, good backup.`,
     ),
     ...backups.flatMap(formatBackupNotes),
+    ...(backups.some(({ oldCluster }) => oldCluster !== undefined)
+      ? ['+ marks the backup of an old cluster, which no restore uses.']
+      : []),
   ];
   const lines = table(['BACKUP', 'DATA FROM', 'KEYS', 'SIZE', 'COMPLETE IN'], rows).map(indented);
   return [title, ...lines, ...(notes.length > 0 ? ['', ...notes.map(indented)] : [])];
+};
+
+/** Says how to load the latest backup of each old cluster, even if that cluster has been deleted. Pure. */
+export const listOldClusterAdvice = (name: string, regionBackups: readonly RegionBackups[]): readonly Advice[] => {
+  // Only the Region that was not read may know of a rollback.
+  if (regionBackups.some(({ oldClusterBackups }) => !oldClusterBackups)) return [];
+  const backups = regionBackups.flatMap(({ oldClusterBackups = [] }) => oldClusterBackups);
+  const sources = backups.flatMap(({ manifest }) =>
+    manifest ? { region: manifest.region, id: String(manifest.clusterId) } : [],
+  );
+  return [...new Map(sources.map((source) => [`${source.id}@${source.region}`, source])).values()].flatMap((source) => {
+    const backup = findSavedWrites(
+      backups.map((each) => ({ ...each, releasedAt: undefined })),
+      source,
+    );
+    return backup ? [adviseOnSavedWrites(name, { id: source.id, backup })] : [];
+  });
 };
 
 /** Finds the latest good backup in those Regions that could be read. Pure. */
@@ -122,10 +151,13 @@ export const formatExpiryWarning = (
 };
 
 const toRow = (
-  { backup, dataFrom, keys, bytes, completeIn, doubt }: BackupEntry,
+  { backup, dataFrom, keys, bytes, completeIn, doubt, oldCluster }: BackupEntry,
   isLatest: boolean,
 ): readonly Piece[] => [
-  { text: `${backup}${isLatest ? ' *' : ''}${doubt ? ' ?' : ''}`, style: doubt ? 'warn' : undefined },
+  {
+    text: `${backup}${isLatest ? ' *' : ''}${doubt ? ' ?' : ''}${oldCluster === undefined ? '' : ' +'}`,
+    style: doubt ? 'warn' : undefined,
+  },
   dataFrom === undefined ? '-' : formatDateTime(dataFrom),
   String(keys ?? '-'),
   bytes === undefined ? '-' : formatSize(bytes),

@@ -1,6 +1,7 @@
 import { objects } from '../../../functions/aws/objects.ts';
 import { markAbandonedClusterBackups, type StoredBackup } from '../../../functions/backups/choose-backup.ts';
-import { readBackups } from '../../../functions/backups/io/read-backups.ts';
+import { readAllBackups } from '../../../functions/backups/io/read-backups.ts';
+import type { OldClusterBackup } from '../../../functions/backups/old-clusters/backups.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
@@ -14,6 +15,8 @@ import { readParameters } from './read-cache.ts';
 export interface RegionBackups {
   readonly region: Region;
   readonly backups: CallResult<readonly StoredBackup[]>;
+  /** Absent if `backups` could not be read. */
+  readonly oldClusterBackups?: readonly OldClusterBackup[] | undefined;
   /** The Region's parameter, which determines whether a backup is of an abandoned cluster. */
   readonly published?: CallResult<unknown> | undefined;
 }
@@ -28,8 +31,9 @@ export const listStoredBackups = async (
     Promise.all(Object.keys(cache.replicationGroups).map((region) => listRegionBackups(session, { region, name }))),
   ]);
   const activeEndpoint = findHighestEpochValue(parameters.map(({ published }) => valueOrUndefined(published)));
-  return regionBackups.map(({ region, backups: listResult }) => ({
+  return regionBackups.map(({ region, backups: listResult, oldClusterBackups }) => ({
     region,
+    oldClusterBackups,
     published: parameters.find((parameter) => parameter.region === region)?.published,
     backups:
       listResult.outcome === 'answered'
@@ -45,7 +49,9 @@ export const listRegionBackups = async (
 ): Promise<RegionBackups> => {
   const world = session.world(region);
   const listResult = await callWithTimeout(session, region, () =>
-    readBackups({ objects: objects(world) }, world.settings, name),
+    readAllBackups({ objects: objects(world) }, world.settings, name),
   );
-  return { region, backups: listResult };
+  if (listResult.outcome !== 'answered') return { region, backups: listResult };
+  const { backups, oldClusterBackups } = listResult.value;
+  return { region, backups: { ...listResult, value: backups }, oldClusterBackups };
 };

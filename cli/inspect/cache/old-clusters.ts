@@ -1,3 +1,4 @@
+import { findSavedWrites } from '../../../functions/backups/old-clusters/backups.ts';
 import type { ClientWrites } from '../../../functions/backups/old-clusters/writes.ts';
 import type { OldCluster } from '../../../functions/backups/situation/old-cluster.ts';
 import {
@@ -5,7 +6,13 @@ import {
   describeClientWrites,
   strayWritesWarning,
 } from '../../../functions/backups/situation/old-cluster.ts';
-import { advice, print } from '../../../functions/contract/advice.ts';
+import {
+  adviseOnOngoingWrites,
+  adviseOnSavedWrites,
+  adviseOnStoppedWrites,
+} from '../../../functions/backups/situation/stranded-writes.ts';
+import { type Advice, advice, print } from '../../../functions/contract/advice.ts';
+import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import type { RestoreFinding } from '../../../functions/contract/restore-checks.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
@@ -49,27 +56,49 @@ export const listOldClusterSteps = (cacheState: CacheState): readonly NextStep[]
   const parameter = findActiveParameter(cacheState.regions);
   if (!parameter) return [];
   return listClustersInUse(cacheState).map((cluster) => {
+    const backup = findSavedWrites(cacheState.oldClusterBackups ?? [], cluster);
     const [text, ...alternatives] = adviseOnOldCluster(cluster, { ...cacheState, parameter });
     return {
       code: 'KeepWritersAway',
       action: 'stop writes',
       severity: 'loss',
       text,
-      alternatives: [strayWritesWarning, ...alternatives],
+      alternatives: [
+        strayWritesWarning,
+        ...alternatives,
+        ...adviseOnOngoingWrites(cacheState.name, { ...cluster, backup }),
+      ],
     };
   });
 };
 
+/** Says what an old cluster's latest backup has, and how to load it. Empty if there is none. */
+export const listSavedWritesAdvice = (
+  { name, oldClusterBackups = [] }: CacheState,
+  cluster: Cluster,
+): readonly Advice[] => {
+  const backup = findSavedWrites(oldClusterBackups, cluster);
+  return backup ? [adviseOnSavedWrites(name, { id: cluster.id, backup })] : [];
+};
+
+/** For the list of remaining tasks, which offers to delete these clusters. One with recent writes has its own note. */
+export const listSavedWritesCaveats = (cacheState: CacheState): readonly Advice[] =>
+  (cacheState.oldClusters ?? [])
+    .filter(({ usage }) => !usage?.writes?.isOverdue && !usage?.writes?.isOngoing)
+    .flatMap((cluster) => listSavedWritesAdvice(cacheState, cluster));
+
 /** The notes for clusters that show no writes right now, but are not known to be idle. */
-export const listOldClusterNotes = ({ oldClusters = [] }: CacheState): readonly Note[] =>
-  oldClusters.flatMap(({ id, usage }): Note | readonly Note[] => {
+export const listOldClusterNotes = ({ name, oldClusters = [], oldClusterBackups = [] }: CacheState): readonly Note[] =>
+  oldClusters.flatMap(({ region, id, usage }): Note | readonly Note[] => {
     if (!usage?.isReporting)
       return { ...toWarningNote(describeNoData(id)), summary: describeNoData('the old cluster') };
     if (!usage.writes?.isOverdue || usage.writes.isOngoing) return [];
     const pause = 'Writes to the old cluster have stopped or paused';
     const resolution = 'OldClusterInUse resolves after two hours without writes, or when that cluster is deleted.';
     const text = `${pause}. ${describeClientWrites(id, usage.writes)}. ${resolution}`;
-    return { ...toWarningNote(text), summary: `${pause}. ${resolution}` };
+    const backup = findSavedWrites(oldClusterBackups, { region, id });
+    const recovery = adviseOnStoppedWrites(name, { region, id, backup, lastAt: usage.writes.lastAt });
+    return [{ ...toWarningNote(text), summary: `${pause}. ${resolution}` }, toWarningNote(recovery)];
   });
 
 const describeNoData = (cluster: string): string =>
@@ -85,7 +114,7 @@ export const listOldClusterFindings = (
     .map(({ id, writes }) => ({
       reason: 'OldClusterInUse',
       subject: 'oldCluster',
-      detail: `${describeClientWrites(id, writes)}. That cluster is not backed up`,
+      detail: `${describeClientWrites(id, writes)}. A restore would not have them`,
       todo: writes.isOngoing
         ? print(cacheState.deployment, advice`For the next step, run: ${gdfCommand('status', cacheState.name)}`)
         : 'Check that no scheduled job still has its host.',

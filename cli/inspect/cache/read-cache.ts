@@ -12,7 +12,7 @@ import {
   markAbandonedClusterBackups,
 } from '../../../functions/backups/choose-backup.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
-import { readBackups } from '../../../functions/backups/io/read-backups.ts';
+import { readAllBackups } from '../../../functions/backups/io/read-backups.ts';
 import {
   readLastCheck,
   readLastPublished,
@@ -22,6 +22,7 @@ import {
 import { isCacheUntested } from '../../../functions/backups/io/restore-test-record.ts';
 import { memoiseRestoreLists, readRunningOrStoppedRestore } from '../../../functions/backups/io/runs.ts';
 import { readReportedSpares } from '../../../functions/backups/io/spares.ts';
+import type { OldClusterBackup } from '../../../functions/backups/old-clusters/backups.ts';
 import type { OldCluster } from '../../../functions/backups/situation/old-cluster.ts';
 import { discardIfSuperseded } from '../../../functions/backups/situation/situation.ts';
 import {
@@ -115,6 +116,8 @@ export interface CacheState {
   readonly pagerFailures?: readonly PagerFailure[];
   /** The last good backup in either Region. */
   readonly lastGoodBackup?: Manifest | undefined;
+  /** Both Regions' backups of old clusters. Absent unless both were read, because only one may know of a rollback. */
+  readonly oldClusterBackups?: readonly OldClusterBackup[] | undefined;
   /** The reason why the latest backup of the active cluster is suspect, if it is. */
   readonly suspectReason?: string | undefined;
   /** The cache requires a restore test, and neither Region has recorded a passing test. */
@@ -166,7 +169,7 @@ export const readCache = async (
   const readRegion = async (region: Region) => {
     const [{ settings }, storage] = [session.world(region), { objects: getAdapter(session, objects, region) }];
     const read = <T>(call: () => Promise<T>) => callWithTimeout(session, region, call);
-    const [observedClusters, published, journal, alarms, backups, unprovenResult] = await Promise.all([
+    const [observedClusters, published, journal, alarms, buckets, unprovenResult] = await Promise.all([
       Promise.all(
         listClusterIdsInRegion(cache, region).map(async (id) => ({
           region,
@@ -177,7 +180,7 @@ export const readCache = async (
       readParameter(session, { region, name }),
       read(() => readJournalRecords(session, { localRegion: region, name, cache })),
       readWatchAlarm(session, region),
-      read(() => readBackups(storage, settings, name)),
+      read(() => readAllBackups(storage, settings, name)),
       read(() => isCacheUntested(storage, settings, name)),
     ]);
     const watchAlarm = alarms.outcome === 'answered' ? alarms.value[0]?.state : ('unread' as const);
@@ -186,7 +189,8 @@ export const readCache = async (
       seen: observedClusters,
       published,
       journal,
-      backups,
+      backups: buckets.outcome === 'answered' ? { ...buckets, value: buckets.value.backups } : buckets,
+      old: valueOrUndefined(buckets)?.oldClusterBackups,
       watchAlarm,
       isProven: valueOrUndefined(unprovenResult) === false,
     };
@@ -209,28 +213,30 @@ export const readCache = async (
   const findLastGood = (backups: readonly StoredBackup[]) =>
     findLatestGoodBackup(markAbandonedClusterBackups(backups, activeEndpoint))?.manifest;
   const allBackups = read.flatMap(({ backups }) => valueOrUndefined(backups) ?? []);
-  const regions = read.map(({ backups, seen: observedClusters, journal, isProven: _, ...regionState }): CacheRegion => {
-    const { id, view } =
-      observedClusters.find((candidate) =>
-        isSameCluster(activeEndpoint && getPublishedCluster(cache, activeEndpoint), candidate),
-      ) ?? observedClusters.reduce((first, spare) => (valueOrUndefined(first.view) ? spare : first));
-    return {
-      ...regionState,
-      cluster: view,
-      backups:
-        backups.outcome === 'answered'
-          ? { ...backups, value: markAbandonedClusterBackups(backups.value, activeEndpoint) }
-          : backups,
-      ...(observedClusters.length > 1 && { clusters: observedClusters }),
-      journal:
-        journal.outcome === 'answered'
-          ? { ...journal, value: { ...journal.value, losses: journal.value.losses.get(id) ?? [] } }
-          : journal,
-      ...(cache.restore[regionState.region] && {
-        backup: backups.outcome === 'answered' ? { ...backups, value: findLastGood(backups.value) } : backups,
-      }),
-    };
-  });
+  const regions = read.map(
+    ({ backups, seen: observedClusters, journal, isProven: _, old: __, ...regionState }): CacheRegion => {
+      const { id, view } =
+        observedClusters.find((candidate) =>
+          isSameCluster(activeEndpoint && getPublishedCluster(cache, activeEndpoint), candidate),
+        ) ?? observedClusters.reduce((first, spare) => (valueOrUndefined(first.view) ? spare : first));
+      return {
+        ...regionState,
+        cluster: view,
+        backups:
+          backups.outcome === 'answered'
+            ? { ...backups, value: markAbandonedClusterBackups(backups.value, activeEndpoint) }
+            : backups,
+        ...(observedClusters.length > 1 && { clusters: observedClusters }),
+        journal:
+          journal.outcome === 'answered'
+            ? { ...journal, value: { ...journal.value, losses: journal.value.losses.get(id) ?? [] } }
+            : journal,
+        ...(cache.restore[regionState.region] && {
+          backup: backups.outcome === 'answered' ? { ...backups, value: findLastGood(backups.value) } : backups,
+        }),
+      };
+    },
+  );
   const datastoreName = findBackedUpDatastore(session.config, cache);
   const services = evaluateServiceStates(serviceListings, regions);
   const isUnproven = getKindTraits(cache).requiresRestoreTest && !read.some(({ isProven }) => isProven);
@@ -241,6 +247,7 @@ export const readCache = async (
     sourceDatastore: datastoreName,
     regions,
     lastGoodBackup: findLastGood(allBackups),
+    oldClusterBackups: read.every(({ old }) => old) ? read.flatMap(({ old = [] }) => old) : undefined,
     suspectReason: findSuspectReason(allBackups, activeEndpoint),
     isUnproven,
     run,

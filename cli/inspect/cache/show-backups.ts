@@ -2,8 +2,10 @@ import { listBackupEntries } from '../../../functions/contract/default-backups.t
 import { type Connection, openSession } from '../../aws/session.ts';
 import { resolveBackups } from '../../config/datastores.ts';
 import { assertValidCredentials, explainFailure, warnAboutFailedReads } from '../../output/failure.ts';
+import { formatForTerminal } from '../../output/format-advice.ts';
 import { terminal } from '../../output/terminal.ts';
-import { buildBackupList, formatBackupListLines, formatExpiryWarning } from './backup-list.ts';
+import { indented } from '../../output/text.ts';
+import { buildBackupList, formatBackupListLines, formatExpiryWarning, listOldClusterAdvice } from './backup-list.ts';
 import { listStoredBackups } from './list-stored-backups.ts';
 
 /** Lists the backups of one cache or of all caches. Returns the exit status. */
@@ -22,11 +24,14 @@ export const showBackups = async (connection: Connection, cacheName: string | un
 
   const sections = listings.map(({ named: cacheEntry, stored: regionBackups }) => ({
     list: buildBackupList(cacheEntry, regionBackups),
-    expiry: formatExpiryWarning(cacheEntry[1], regionBackups),
+    notes: [
+      ...listOldClusterAdvice(cacheEntry[0], regionBackups).map((text) => indented(formatForTerminal(session, text))),
+      ...formatExpiryWarning(cacheEntry[1], regionBackups),
+    ],
   }));
   if (session.output === 'json') terminal.printData(sections.map(({ list }) => list));
   else
-    terminal.print(...sections.flatMap(({ list, expiry }) => ['', ...formatBackupListLines(list), ...expiry]).slice(1));
+    terminal.print(...sections.flatMap(({ list, notes }) => ['', ...formatBackupListLines(list), ...notes]).slice(1));
   const failures = results.flatMap(([region, listResult]) =>
     listResult.outcome === 'answered'
       ? []

@@ -6,22 +6,15 @@ import { withFailureAdvice } from '../../../functions/backups/take/failure-advic
 import { findBackedUpDatastore } from '../../../functions/contract/backup-clusters.ts';
 import { BackupReport, BackupState, Progress } from '../../../functions/contract/backup-run.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
-import { getDisplayName } from '../../../functions/contract/default-backups.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { readRegionParameter } from '../../../functions/state/io/read-published.ts';
-import { pluralise } from '../../../report/format.ts';
 import { pause } from '../../aws/concurrency.ts';
-import { type ChangeOptions, openSession, type Session } from '../../aws/session.ts';
-import { allBackups, resolveSingleCache } from '../../config/datastores.ts';
+import type { Session } from '../../aws/session.ts';
 import { findActiveRegionName, readParameters } from '../../inspect/cache/read-cache.ts';
-import { requireRegionOf } from '../../output/require-one-of.ts';
-import { terminal } from '../../output/terminal.ts';
-import { printRunResult } from '../../runs/dry-run-then-run.ts';
 import { buildFailedRunPage, type FinishedRun, runWorkflow, type Workflow } from '../../runs/run-workflow.ts';
-import { warnAboutAcceptedLoss } from './accepted-loss.ts';
 
 const BackupProgress = z.object({ snapshot: Progress.optional(), export: Progress.optional() });
 
@@ -50,52 +43,6 @@ export const backupWorkflow: Workflow = {
       config: session.config,
     });
   },
-};
-
-/** Backs up a cache. Returns the exit status. */
-export const backUpCache = async (
-  options: ChangeOptions & { readonly accept?: true | undefined },
-  cacheName: string | undefined,
-): Promise<number> => {
-  const session = await openSession(options);
-  const namedCache = resolveSingleCache(session.config, cacheName, allBackups);
-  const [cache, { home, replicationGroups }] = namedCache;
-  const backupRegion = await readBackupRegion(session, namedCache);
-  const requestedRegion = options.region ?? backupRegion ?? home;
-  const region = requireRegionOf(cache, requestedRegion, Object.keys(replicationGroups));
-  const request = { cache, accept: options.accept };
-  if (backupRegion !== undefined && backupRegion !== region)
-    terminal.printMessage({ text: `Backups of ${cache} are currently taken only in ${backupRegion}.`, style: 'warn' });
-  if (options.dryRun) {
-    if (session.output === 'json') terminal.printData({ region, request });
-    else
-      terminal.print(
-        `Would back up ${getDisplayName(session.config, cache)} in ${region}${options.accept ? ' and accept its size' : ''}.`,
-      );
-    return 0;
-  }
-  const finishedRun = await runBackup(session, { workflow: backupWorkflow, region, request }, terminal.printMessage);
-  const report = parseLenient(BackupReport, finishedRun.output);
-  const status = printResult(session, { finishedRun, report, isAccepted: options.accept === true });
-  if (options.accept && report?.outcome === 'complete') await warnAboutAcceptedLoss(session, report);
-  return status;
-};
-
-const printResult = (
-  session: Session,
-  {
-    finishedRun,
-    report,
-    isAccepted,
-  }: { readonly finishedRun: FinishedRun; readonly report: BackupReport | undefined; readonly isAccepted: boolean },
-): number => {
-  // Only a failed or suspect backup has a page.
-  if (session.output === 'json' || !report || ['failed', 'doubtful'].includes(report.outcome))
-    return printRunResult(session, finishedRun);
-  terminal.print(finishedRun.verdict);
-  if (isAccepted && report.keys !== undefined)
-    terminal.printMessage(`It has ${pluralise(report.keys, 'key')}, and is now the last good backup.`);
-  return finishedRun.result === 'done' ? 0 : 1;
 };
 
 /**

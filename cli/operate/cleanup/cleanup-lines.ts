@@ -113,10 +113,10 @@ export const formatWarnings = (session: PrintSession, rows: readonly CleanupRow[
   return texts.size > 0 ? ['', ...[...texts].map(warning)] : [];
 };
 
-const listWarnings = (session: PrintSession, row: CleanupRow, phase: Phase): readonly string[] => [
-  ...(phase === 'plan' && isOffered(row) ? listDataWarnings(row.candidate) : []),
-  ...listClientAdvice(row).map((text) => formatForTerminal(session, text)),
-];
+const listWarnings = (session: PrintSession, row: CleanupRow, phase: Phase): readonly string[] =>
+  [...(phase === 'plan' && isOffered(row) ? listDataWarnings(row.candidate) : []), ...listClientAdvice(row)].map(
+    (text) => formatForTerminal(session, text),
+  );
 
 /** Whether gdf plans to delete the cluster, or prints the command that does. */
 const isOffered = (row: CleanupRow): boolean => getOutcome(row, 'plan') === 'planned' || needsName(row);

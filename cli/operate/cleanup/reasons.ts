@@ -18,6 +18,7 @@ import { formatDateTime, formatDuration } from '../../../functions/shared/time.t
 import { getTargetHost } from '../../../functions/state/published-parameter.ts';
 import type { Session } from '../../aws/session.ts';
 import { mayHaveLostKeys, toSituation } from '../../inspect/cache/cache-situation.ts';
+import { listSavedWritesAdvice } from '../../inspect/cache/old-clusters.ts';
 import { findActiveParameter } from '../../inspect/cache/read-cache.ts';
 import { explainFailure } from '../../output/failure.ts';
 import {
@@ -96,7 +97,7 @@ export const describeDeleteFailure = (
 };
 
 /** Says why the data in a cluster may still be wanted. Naming the cluster does not show that the operator knows. */
-export const listDataWarnings = (candidate: Candidate): readonly string[] => {
+export const listDataWarnings = (candidate: Candidate): readonly Advice[] => {
   const { id, state } = candidate;
   const activeKeys = findKeySurplus(candidate)?.activeKeys;
   return [
@@ -108,11 +109,10 @@ export const listDataWarnings = (candidate: Candidate): readonly string[] => {
       ? []
       : [
           'An old cluster may have writes that the active one lacks. If you need them, keep it or its final snapshots.',
+          ...listSavedWritesAdvice(state, candidate),
         ]),
     ...(hasOpenIncident(candidate)
-      ? [
-          `${id} has received writes since the cutover, which are in no backup. Check that no scheduled job still uses it.`,
-        ]
+      ? [`${id} has received writes since the cutover. Check that no scheduled job still uses it.`]
       : []),
     ...(activeKeys === undefined
       ? []

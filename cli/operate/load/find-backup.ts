@@ -1,11 +1,18 @@
 import { setTimeout } from 'node:timers/promises';
-import { type CompleteBackup, chooseBackup, explainSkippedBackups } from '../../../functions/backups/choose-backup.ts';
+import { isOldClusterBackupName } from '../../../functions/backups/backup-names.ts';
+import {
+  type CompleteBackup,
+  chooseBackup,
+  explainSkippedBackups,
+  isComplete,
+} from '../../../functions/backups/choose-backup.ts';
+import { loadCaveat } from '../../../functions/backups/situation/stranded-writes.ts';
 import { type BackedUpCache, parseIntervalMs } from '../../../functions/contract/backups.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { classifyCallFailure, isDenial } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
-import { listStoredBackups } from '../../inspect/cache/list-stored-backups.ts';
+import { listStoredBackups, type RegionBackups } from '../../inspect/cache/list-stored-backups.ts';
 import { explainFailure, formatErrorSummary, warnAboutFailedReads } from '../../output/failure.ts';
 import { gdf } from '../../output/programs.ts';
 import { UsageError } from '../../output/usage-error.ts';
@@ -27,6 +34,8 @@ export const findBackup = async (session: Session, request: BackupRequest): Prom
   const listings = (await listStoredBackups(session, request.namedCache)).toSorted(
     (a, b) => Number(b.region === request.preferredRegion) - Number(a.region === request.preferredRegion),
   );
+  if (request.backup !== undefined && isOldClusterBackupName(request.backup))
+    return findOldClusterBackup(session, { ...request, listings });
   const problems: string[] = [];
   for (const { region, backups } of listings) {
     if (backups.outcome !== 'answered') {
@@ -55,6 +64,38 @@ export const findBackup = async (session: Session, request: BackupRequest): Prom
     return { files, backup: { name: backup.name, region, dataFrom, keptUntil, warnings } };
   }
   throw new UsageError(problems[0]);
+};
+
+const findOldClusterBackup = (
+  session: Session,
+  {
+    namedCache: [name, { keep, every }],
+    backup: requested,
+    listings,
+  }: BackupRequest & { readonly listings: readonly RegionBackups[] },
+): Source => {
+  const copies = listings.flatMap(({ region, oldClusterBackups = [] }) =>
+    oldClusterBackups.filter((backup) => backup.name === requested).map((backup) => ({ ...backup, region })),
+  );
+  const [copy] = copies.flatMap((each) => (isComplete(each) ? each : []));
+  if (!copy) {
+    warnAboutFailedReads(
+      session,
+      'look for the backup',
+      listings.map((each) => [each.region, each.backups] as const),
+    );
+    throw new UsageError(`there is no complete backup ${requested}. See ${gdf} backups ${name}${session.flags}`);
+  }
+  const { region, manifest, at } = copy;
+  const warnings = [
+    `This backup is of the old cluster ${manifest.clusterId}. ${loadCaveat}`,
+    ...(copies.some(({ isDiscarded }) => isDiscarded)
+      ? ['It has data that a rollback or an empty restore has discarded.']
+      : []),
+  ];
+  const keptUntil = at + keep * parseIntervalMs(every);
+  const backup = { name: copy.name, region, dataFrom: manifest.dataFrom, keptUntil, warnings, isOfOldCluster: true };
+  return { files: listFiles(session, { region, backup: copy }), backup };
 };
 
 const listFiles = (

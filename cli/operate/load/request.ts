@@ -22,6 +22,7 @@ export interface Source {
     readonly dataFrom: string;
     /** Retention deletes it only after this time. */
     readonly keptUntil: number;
+    readonly isOfOldCluster?: boolean;
     readonly warnings: readonly string[];
   };
 }

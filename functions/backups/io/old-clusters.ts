@@ -2,6 +2,7 @@ import type { WatchPorts } from '../../backup-ports.ts';
 import { listEcsServices, listRegionsWithServices } from '../../contract/ecs-services.ts';
 import type { ActiveAlert, ReconcileMemory } from '../../contract/journal.ts';
 import { names } from '../../contract/names.ts';
+import type { Settings } from '../../contract/settings.ts';
 import { getLastPagedAt } from '../../problems/active-alerts.ts';
 import { getAlertName, type Problem } from '../../problems/problem.ts';
 import type { RegionServices } from '../../restart/service-state.ts';
@@ -17,6 +18,7 @@ import { findOldClusterProblem, keepOldClusterProblem } from '../situation/old-c
 import { toClusterHistory } from '../situation/slots.ts';
 import type { ClusterReading } from '../watch/observation.ts';
 import { type CompletedCachePass, hasUnconfirmedParameter } from '../watch/plan-problems.ts';
+import { backUpOldCluster } from './back-up-old-cluster.ts';
 import { toClusterRecordKey } from './records.ts';
 
 interface CacheContext extends Omit<LocalCache, 'localRegion'> {
@@ -43,13 +45,17 @@ export const readOldCluster = async (
   const alert = alerts.find(({ reason }) => reason === getAlertName({ reason: 'OldClusterInUse', of: id }));
   const overdueAt = alert?.firstSeenAt === undefined ? undefined : Date.parse(alert.firstSeenAt);
   const deadlines = getDeadlines({ cache, region, changedAt: changedAt.getTime(), services, overdueAt });
-  return { ...cluster, usage: evaluateOldCluster(history, { ...deadlines, now: to.getTime() }) };
+  const usage = evaluateOldCluster(history, { ...deadlines, now: to.getTime() });
+  return { ...cluster, usage, settledAt: deadlines.reportFrom };
 };
 
-/** Lists the problems of this Region's old clusters. Never rejects, and a failed read never resolves an incident. */
+/**
+ * Lists the problems of this Region's old clusters, and keeps their stranded writes backed up. Never rejects, and a failed
+ * read never resolves an incident.
+ */
 export const listOldClusterProblems = async (
   ports: WatchPorts,
-  pass: CompletedCachePass,
+  pass: CompletedCachePass & Pick<Settings, 'config'>,
   state: ReconcileMemory,
 ): Promise<readonly Problem[]> => {
   const { cache, parameter, clusters, availability } = pass;
@@ -57,12 +63,12 @@ export const listOldClusterProblems = async (
   const canAdvise = parameter && availability?.state === 'served' && !hasUnconfirmedParameter(pass, state);
   const check = async (cluster: ClusterReading): Promise<Problem | undefined> => {
     const wasPaged = getLastPagedAt(state, getAlertName({ reason: 'OldClusterInUse', of: cluster.id })) !== undefined;
-    const old =
-      canAdvise &&
-      cluster.member.outcome === 'answered' &&
-      (await readWithTimeout(ports, { ...pass, alerts: state.standing }, cluster));
-    if (old) return findOldClusterProblem(old, { ...pass, parameter, wasPaged });
-    return wasPaged ? keepOldClusterProblem(cluster.id) : undefined;
+    const unknown = wasPaged ? keepOldClusterProblem(cluster.id) : undefined;
+    const member = valueOrUndefined(cluster.member);
+    if (!canAdvise || !member) return unknown;
+    const old = await readWithTimeout(ports, { ...pass, alerts: state.standing }, cluster);
+    const backup = await backUpOldCluster(ports, { ...pass, parameter }, { ...cluster, ...old, member });
+    return old ? findOldClusterProblem({ ...old, backup }, { ...pass, parameter, wasPaged }) : unknown;
   };
   const problems = clusters
     .filter((cluster) => !isSameCluster(parameter && getPublishedCluster(cache, parameter), cluster))

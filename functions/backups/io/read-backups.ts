@@ -3,38 +3,79 @@ import { findBackedUpDatastore } from '../../contract/backup-clusters.ts';
 import type { Backup, Progress } from '../../contract/backup-run.ts';
 import { deploymentNames } from '../../contract/deployment.ts';
 import { BackupFailed } from '../../contract/errors.ts';
-import type { CompletedCutover } from '../../contract/lineage.ts';
+import { type CompletedCutover, getReleaseKey } from '../../contract/lineage.ts';
 import { Manifest } from '../../contract/manifest.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { Settings } from '../../contract/settings.ts';
 import type { Clock } from '../../ports.ts';
 import { hourMs } from '../../shared/time.ts';
-import { getManifestKey, parseBackupName } from '../backup-names.ts';
+import { getManifestKey, isOldClusterBackupName, parseBackupName, parseOldClusterBackupName } from '../backup-names.ts';
 import { getBackedUpCache } from '../cache-entry.ts';
 import { markSkippedBackups, type StoredBackup } from '../choose-backup.ts';
+import { isDiscarded, type OldClusterBackup } from '../old-clusters/backups.ts';
 import { readCompletedCutovers } from './lineage.ts';
 
 type StoragePorts = Pick<BackupPorts, 'objects'>;
 
 /**
  * Reads every backup of a cache that is stored in this Region, both local backups and copies from the other Region.
- * Backups that an operator skipped are marked as suspect.
+ * Backups that an operator skipped are marked as suspect. The backups of old clusters are left out.
  */
 export const readBackups = async (
   ports: StoragePorts,
-  { config, region }: Pick<Settings, 'config' | 'region'>,
+  settings: Pick<Settings, 'config' | 'region'>,
   cache: string,
-): Promise<readonly StoredBackup[]> => {
+): Promise<readonly StoredBackup[]> => (await readBuckets(ports, settings, { cache, parse: parseBackupName })).backups;
+
+/** What this Region's buckets have for a cache. */
+export interface BucketContents {
+  readonly backups: readonly StoredBackup[];
+  readonly oldClusterBackups: readonly OldClusterBackup[];
+  readonly restores: readonly CompletedCutover[];
+}
+
+/** Like `readBackups`, but also reads the backups of old clusters. */
+export const readAllBackups = (
+  ports: StoragePorts,
+  settings: Pick<Settings, 'config' | 'region'>,
+  cache: string,
+): Promise<BucketContents> =>
+  readBuckets(ports, settings, {
+    cache,
+    parse: (_, key) => parseBackupName(cache, key) ?? parseOldClusterBackupName(cache, key),
+  });
+
+interface Selection {
+  readonly cache: string;
+  readonly parse: typeof parseBackupName;
+}
+
+const readBuckets = async (
+  ports: StoragePorts,
+  { config, region }: Pick<Settings, 'config' | 'region'>,
+  selection: Selection,
+): Promise<BucketContents> => {
   const sources: readonly Bucket[] = [
     { bucket: deploymentNames(config).backupBucket(region), isCopy: false },
     { bucket: deploymentNames(config).copyBucket(region), isCopy: true },
   ];
-  const bucketContents = await Promise.all(sources.map((source) => readBucket(ports, source, cache)));
-  const allBackups = bucketContents.flatMap(({ backups }) => backups);
+  const bucketContents = await Promise.all(sources.map((source) => readBucket(ports, source, selection)));
+  const { old = [], regular = [] } = Object.groupBy(
+    bucketContents.flatMap(({ backups }) => backups),
+    ({ name }) => (isOldClusterBackupName(name) ? 'old' : 'regular'),
+  );
   const restores = bucketContents.flatMap((entry) => entry.restores);
-  return findBackedUpDatastore(config, getBackedUpCache(config, cache)) === undefined
-    ? markSkippedBackups(allBackups, restores)
-    : allBackups.map((backup) => ({ ...backup, isDatastoreBackup: true }));
+  const backups =
+    findBackedUpDatastore(config, getBackedUpCache(config, selection.cache)) === undefined
+      ? markSkippedBackups(regular, restores)
+      : regular.map((backup) => ({ ...backup, isDatastoreBackup: true }));
+  const objects = bucketContents.flatMap((entry) => entry.objects);
+  const oldClusterBackups = old.map((backup) => ({
+    ...backup,
+    isDiscarded: isDiscarded(backup, restores),
+    releasedAt: objects.find(({ key }) => key === getReleaseKey(backup.name))?.writtenAt,
+  }));
+  return { backups, oldClusterBackups, restores };
 };
 
 interface Bucket {
@@ -45,17 +86,17 @@ interface Bucket {
 const readBucket = async (
   ports: StoragePorts,
   source: Bucket,
-  cache: string,
-): Promise<{ readonly backups: readonly StoredBackup[]; readonly restores: readonly CompletedCutover[] }> => {
+  { cache, parse }: Selection,
+): Promise<Omit<BucketContents, 'oldClusterBackups'> & { readonly objects: readonly ObjectView[] }> => {
   const objects = await ports.objects.list(source.bucket, `${cache}-`);
-  const byBackup = Map.groupBy(objects, ({ key }) => parseBackupName(cache, key));
+  const byBackup = Map.groupBy(objects, ({ key }) => parse(cache, key));
   const [restores, ...backups] = await Promise.all([
     readCompletedCutovers(ports, { bucket: source.bucket, cache, objects }),
     ...[...byBackup].flatMap(([name, files]) =>
       name === undefined ? [] : [readBackup(ports, { name, files }, source)],
     ),
   ]);
-  return { backups, restores };
+  return { backups, restores, objects };
 };
 
 /**

@@ -12,7 +12,9 @@ import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
 import type { LocalCache } from '../cache-entry.ts';
 import { getIdIfAmbiguous, getIdSetting } from '../clusters.ts';
+import type { SavedWrites } from '../old-clusters/backups.ts';
 import type { ClientWrites, OldClusterUsage } from '../old-clusters/writes.ts';
+import { adviseOnOngoingWrites } from './stranded-writes.ts';
 
 /** What pages and gdf say about writes to an old cluster. */
 
@@ -20,6 +22,10 @@ export interface OldCluster extends Cluster {
   readonly host: string | undefined;
   /** Undefined if it could not be read. */
   readonly usage: OldClusterUsage | undefined;
+  /** When the cutover and any rollout have ended, as Unix time in milliseconds. Absent with `usage`. */
+  readonly settledAt?: number;
+  /** Its latest backup since clients left it. */
+  readonly backup?: SavedWrites | undefined;
 }
 
 export interface ActiveCache extends Omit<LocalCache, 'localRegion'> {
@@ -31,7 +37,7 @@ export const describeClientWrites = (id: string, { count, firstAt, lastAt }: Cli
 
 export const strayWritesWarning = withStatement(
   'StrayWrites',
-  'Writes to the old cluster are not backed up or copied, so do not delete it yet.',
+  'Writes to the old cluster are not copied to the active one, so do not delete it yet.',
 );
 
 /**
@@ -49,7 +55,7 @@ export const adviseOnOldCluster = (
   const options = { existing: true, region, clusterId: getIdIfAmbiguous(cache, old), dryRun: true };
   const decision = `Decide which cluster to keep. If your applications have never left ${id}, it has the current data.`;
   const comparison = advice`To keep ${id}, first compare the clusters: ${gdfRestoreCommand(name, options)}`;
-  const keepActive = `To keep ${active.id} and lose the writes to the old cluster`;
+  const keepActive = `To keep ${active.id}, which lacks the writes to the old cluster`;
   if (hasDeclaredPath(cache, { from: region, to: active.region }))
     return [
       decision,
@@ -95,6 +101,7 @@ export const findOldClusterProblem = (
       strayWritesWarning,
       `The old host is ${host}. The parameter points to ${getTargetHost(parameter)}.`,
       ...alternatives,
+      ...adviseOnOngoingWrites(name, old),
     ],
     details: [
       `If ${id} has another purpose now, set backups.${name}.${getIdSetting(cache, old)} to a free ID and deploy to both Regions.`,

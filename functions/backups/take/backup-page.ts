@@ -6,6 +6,7 @@ import { names } from '../../contract/names.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { formatDrainedQueueHints } from '../advice/messages.ts';
+import { buildOldClusterFailurePage } from '../situation/stranded-writes.ts';
 
 /** The page for a failed or suspect backup. */
 export const buildBackupPage = (
@@ -20,7 +21,8 @@ export const buildBackupPage = (
     readonly manifest?: WrittenManifest | undefined;
   },
 ): Page => {
-  const { region, outcome, reason, backup } = report;
+  const { region, outcome, reason, backup, oldCluster } = report;
+  if (oldCluster !== undefined) return buildOldClusterFailurePage({ ...report, oldCluster }, execution);
   const cache = getDisplayName(config, report.cache);
   const isSuspect = outcome === 'doubtful';
   return {

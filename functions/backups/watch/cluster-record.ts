@@ -44,7 +44,10 @@ interface DetectedLoss {
  * Returns the record after a check of the active cluster. A new key loss has a pending page. A partial count never
  * indicates a loss.
  */
-export const applyContentsCheck = (storedRecord: ClusterRecord, check: ContentsCheck): ClusterRecord => {
+export const applyContentsCheck = (
+  { stranded: _, ...storedRecord }: ClusterRecord,
+  check: ContentsCheck,
+): ClusterRecord => {
   const { read, now } = check;
   const before = isAwaitingCutover(storedRecord) ? markInUse(storedRecord.restored, check) : storedRecord;
   // A serverless cache does not report a replication ID. Its data is reset only when it is recreated.
@@ -141,8 +144,9 @@ export const toRestoredRecord = (restore: StartedRestore): RestoredCluster | und
   if (startsEmpty(restore)) return { region, backup: emptyOrigin, dataFrom: emptyDataFrom, openedAt };
   if (!manifest || test) return undefined;
   // A planned cutover also specifies its backup, but asks to keep the clients where they are.
-  const isRollback = requestedBackup !== undefined && servedBy !== undefined && !keepClients;
-  return { region, backup: manifest.backup, dataFrom: manifest.dataFrom, openedAt, ...(isRollback && { isRollback }) };
+  const purpose = keepClients ? { isPlanned: true } : { isRollback: true };
+  const isChosen = requestedBackup !== undefined && servedBy !== undefined;
+  return { region, backup: manifest.backup, dataFrom: manifest.dataFrom, openedAt, ...(isChosen && purpose) };
 };
 
 /**

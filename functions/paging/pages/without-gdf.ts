@@ -46,7 +46,11 @@ const listSteps = ({ verb, names: caches, options }: GdfCall, { page, config }: 
     formatRuns(label, { workflow: names.restore, region, inputs: caches.map((cache) => ({ cache, ...more })) });
   switch (verb) {
     case 'backup':
-      return formatRuns('To back up', { workflow: names.backup, inputs: caches.map((cache) => ({ cache, ...input })) });
+      return formatRuns('To back up', {
+        workflow: names.backup,
+        region: input.oldCluster && region,
+        inputs: caches.map((cache) => ({ cache, ...input })),
+      });
     case 'backups':
       return restore("To list one Region's backups", { dryRun: true });
     case 'restore':

@@ -84,7 +84,8 @@ const formatNextStep = (
     '',
     ...(notLoaded.length > 0 ? [retention] : []),
     ...(isVerified ? [] : ['Check that your application sees the keys, because the tunnel could lead elsewhere.']),
-    'If the data is right, take a good backup of it:',
-    indented(`${gdf} backup ${destination.name} --accept${flags}`),
+    // An old cluster's keys say nothing about a loss in the active one, so they are no reason to accept it.
+    backup.isOfOldCluster ? 'To back up the cache with these keys:' : 'If the data is right, take a good backup of it:',
+    indented(`${gdf} backup ${destination.name}${backup.isOfOldCluster ? '' : ' --accept'}${flags}`),
   ];
 };

@@ -1,0 +1,93 @@
+import { type Advice, advice } from '../../contract/advice.ts';
+import type { Cluster } from '../../contract/backup-clusters.ts';
+import type { Page } from '../../contract/page.ts';
+import { formatQualifiedId } from '../../paging/pages/cluster-commands.ts';
+import { gdfCommand } from '../../paging/pages/gdf-command.ts';
+import { formatDateTime, minuteMs } from '../../shared/time.ts';
+import type { SavedWrites } from '../old-clusters/backups.ts';
+
+/** What pages and gdf say about the backup of an old cluster, and about getting its keys back. */
+
+/** Says what the backup has. Its `gdf load` is offered unless that could undo a rollback or an empty restore. */
+export const adviseOnSavedWrites = (
+  name: string,
+  { id, backup }: { readonly id: string; readonly backup: SavedWrites },
+): Advice => {
+  const contents = `${backup.name} has the keys of the old cluster ${id} as of ${formatDateTime(backup.dataFrom)}.`;
+  return backup.canLoad
+    ? advice`${contents} To add those that the active cluster lacks: ${gdfCommand('load', name, { backup: backup.name })}`
+    : `${contents} They may be data that a rollback or an empty restore was meant to discard.`;
+};
+
+export const loadCaveat =
+  'A load does not change keys that exist in the active cluster, and brings back those that were deleted from it.';
+
+/** A load never overwrites a key, so an earlier backup's values would keep out the last ones. */
+export const adviseOnOngoingWrites = (
+  name: string,
+  { region, id, backup }: Cluster & { readonly backup?: SavedWrites | undefined },
+): readonly Advice[] => [
+  advice`Once the applications have left ${id}, save its last writes${backup?.canLoad ? ' before you load any keys' : ''}: ${toBackupCommand(name, { region, id })}`,
+  ...(backup ? [adviseOnSavedWrites(name, { id, backup })] : []),
+];
+
+/** Offers the load only if the backup has the last write, which was in the minute `lastAt`. */
+export const adviseOnStoppedWrites = (
+  name: string,
+  { backup, lastAt, ...cluster }: Cluster & { readonly backup: SavedWrites | undefined; readonly lastAt: number },
+): Advice =>
+  backup && Date.parse(backup.dataFrom) >= lastAt + minuteMs
+    ? adviseOnSavedWrites(name, { id: cluster.id, backup })
+    : advice`The last writes to ${cluster.id} may be in no backup yet. To save them now: ${toBackupCommand(name, cluster)}`;
+
+/** gdf finds the cache from the cluster's ID, but the console needs both. */
+const toBackupCommand = (name: string, cluster: Cluster): Advice => ({
+  kind: 'gdf',
+  value: `backup ${formatQualifiedId(cluster)}`,
+  call: { verb: 'backup', names: [name], options: { region: cluster.region, oldCluster: cluster.id } },
+});
+
+/** The page for a backup that `WatchCaches` has started, once it is complete. It opens no incident. */
+export const buildSavedWritesPage = (
+  name: string,
+  { isWritten, ...old }: Cluster & { readonly backup: SavedWrites; readonly isWritten: boolean },
+): Page => ({
+  kind: 'over',
+  datastore: name,
+  region: old.region,
+  headline: 'the old cluster is backed up',
+  runbookSections: ['OldClusterInUse'],
+  clients: { state: 'unchecked' },
+  summary: `${old.id} may have writes that the active cluster lacks, so it was backed up.`,
+  action: isWritten
+    ? `Find out what is still writing to ${old.id}.`
+    : old.backup.canLoad
+      ? 'Decide whether you need those writes.'
+      : 'Nothing to do, unless you need those writes.',
+  facts: [
+    ...(isWritten ? adviseOnOngoingWrites(name, old) : [adviseOnSavedWrites(name, old)]),
+    ...(old.backup.canLoad ? [loadCaveat] : []),
+    `No restore uses this backup. The last one is kept for as long as ${old.id} exists, and then for the usual retention period.`,
+  ],
+});
+
+/** The cluster still has its data, and the active cluster's backups are unaffected, so this opens no incident. */
+export const buildOldClusterFailurePage = (
+  { cache, region, oldCluster: id, reason }: Readonly<Record<'cache' | 'region' | 'oldCluster' | 'reason', string>>,
+  execution: string,
+): Page => ({
+  kind: 'backup',
+  datastore: cache,
+  region,
+  headline: 'failed for an old cluster',
+  execution,
+  runbookSections: ['Backups'],
+  opensIncident: false,
+  clients: { state: 'unchecked' },
+  action: `Fix the cause below, and back up ${id} before you delete it.`,
+  facts: [
+    reason,
+    `The old cluster ${id} may have writes that are in no backup. The backups of the active cluster are not affected.`,
+    advice`To back it up now: ${toBackupCommand(cache, { region, id })}`,
+  ],
+});
