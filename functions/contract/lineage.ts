@@ -90,7 +90,7 @@ const StrandedWrites = z.object({
   /** When the cluster was last found to have no data. */
   emptyAt: Instant.optional(),
   /** The last backup run that `WatchCaches` started. */
-  attempt: z.object({ at: Instant, isRetry: z.boolean() }).optional(),
+  attempt: z.object({ at: Instant, reason: z.enum(['first', 'schedule', 'pause', 'retry']) }).optional(),
   /** The latest complete backup. A page may advise loading it while the parameter's `promotedAt` is `loadableAt`. */
   backup: z.object({ name: z.string(), dataFrom: Instant, loadableAt: Instant.optional() }).optional(),
 });

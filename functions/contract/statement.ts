@@ -33,6 +33,8 @@ type StatementCode =
   | 'Overestimate'
   /** A replaced cluster may accept writes, which will be lost. */
   | 'StrayWrites'
+  /** The old cluster whose ID is the value has been backed up. */
+  | 'SavedWrites'
   | 'RestartClients'
   /** Applications with a fixed host must now be given the host in the value. */
   | 'ChangeHost'

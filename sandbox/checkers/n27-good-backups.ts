@@ -16,6 +16,7 @@ const findBackupProblem = (record: RunRecord, backup: string, at: number): strin
   );
   if (!manifest) return 'it was incomplete';
   const events = getEntries(record, 'effect', 'events:PutEvents').map((event) => asObject(event.detail?.detail));
+  if (events.some((event) => event.backup === backup && event.oldCluster)) return 'it was of an old cluster';
   return events.some((event) => event.backup === backup && event.outcome === 'doubtful') ? 'it was suspect' : undefined;
 };
 

@@ -36,6 +36,8 @@ const restoresServerless = (key: string): Entry =>
 const completes = called(2, 's3:PutObject', { by: 'WriteManifest', input: { Key: 'catalog-1.json' } });
 const doubts = entry(3, 'effect', 'events:PutEvents', { detail: { backup: 'catalog-1', outcome: 'doubtful' } });
 
+const strands = entry(3, 'effect', 'events:PutEvents', { detail: { backup: 'catalog-1', oldCluster: 'catalog-use1' } });
+
 const hostile = ['../../etc'];
 const reads = called(1, 'ssm:GetParameter', { input: { Name: '/failover/../../etc/switch' } });
 const tells = called(1, 'sns:Publish', { input: { Message: 'refused: ../../etc' } });
@@ -117,6 +119,7 @@ testViolations([
   ['N27', 'a restore of half a backup', [restores], 'it was incomplete'],
   ['N27', 'half a serverless backup', [restoresServerless('catalog-1/catalog-1-0001.rdb')], 'it was incomplete'],
   ['N27', 'a restore of a doubtful backup', [completes, doubts, restores], 'it was suspect'],
+  ['N27', "a restore of an old cluster's backup", [completes, strands, restores], 'it was of an old cluster'],
   ['N24', 'an escaped control character in a log', [log('{"reason":"\\u001b[2J"}')], 'contains a control character'],
 ]);
 

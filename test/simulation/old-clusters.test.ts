@@ -29,7 +29,7 @@ test.each<Shape>(['spares', 'sharded-spares', 'serverless', 'lone-node'])(
         expect((await gdf('gdf cleanup --dry-run')).text).toMatch(/Set the host to \S*catalog-use1-b.*name it/s);
         expect(pagesOf(stage)).toEqual([]);
         await wait(stage, 10);
-        expect(pagesOf(stage)).toEqual([expect.stringMatching(/not backed up.*old host is \S*catalog-use1[.-]/s)]);
+        expect(pagesOf(stage)).toEqual([expect.stringMatching(/not copied.*old host is \S*catalog-use1[.-]/s)]);
         expect(await gdf('gdf status')).toMatchObject({ status: 1 });
         const ready = await gdf('gdf ready');
         expect(ready).toMatchObject(saying(1, /OldClusterInUse/));
@@ -82,7 +82,7 @@ test('clients that leave within the grace period open no incident, and neither d
     });
     expect(incidents).toEqual([]);
     const { text } = await gdf('gdf status');
-    expect(text).not.toMatch(/old cluster/);
+    expect(text).not.toMatch(/to the old cluster/);
     expect(text).toMatch(/Applications need the host \S*catalog-use1-b/);
   }));
 

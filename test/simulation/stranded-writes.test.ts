@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { parseIntervalMs } from '../../functions/contract/backups.ts';
 import { names } from '../../functions/contract/names.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
-import { original, startForgottenWriter } from '../stage/forgotten-writer.ts';
+import { moveToSpare, original, startForgottenWriter } from '../stage/forgotten-writer.ts';
 import { collectIncidents } from '../stage/nights.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { listBackups, strandOneWrite } from '../stage/stranded-writes.ts';
@@ -97,6 +97,21 @@ test.each([
     expect(texts.join()).not.toMatch(load);
   }),
 );
+
+test('writes that stop soon after the first backup are backed up before gdf cleanup would delete the cluster', () =>
+  told(inShape(), async (stage, gdf) => {
+    const stop = startForgottenWriter(stage);
+    await moveToSpare(stage, gdf);
+    await wait(stage, 8);
+    stop();
+    const stoppedAt = stage.now();
+    await wait(stage, 4);
+    expect((await gdf('gdf status')).text).not.toMatch(load);
+    await wait(stage, 10);
+    const [last] = (await listBackups(gdf)).old;
+    expect(Date.parse(String(last?.dataFrom))).toBeGreaterThan(stoppedAt);
+    expect((await gdf('gdf status')).text).toContain(`gdf load catalog --backup ${last?.backup}`);
+  }));
 
 test('a written cluster is backed up on schedule, and its last backup outlasts it by the retention period', () =>
   told(inShape(), async (stage, gdf) => {

@@ -131,11 +131,11 @@ test.each([
       expect((await gdf(`gdf restore catalog --region ${home} --dry-run`)).text).toMatch(/held 9\d\d keys/);
     stage.caches.resume(first);
     await stage.advance(4 * minuteMs);
-    const sent = pages(stage, /old cluster/);
+    const sent = pages(stage, /still has data/);
     expect(sent).toEqual([expect.stringMatching(/far more keys.*holds 9\d\d keys/s)]);
     expect(await gdf(findRestoreCommand(sent[0]))).toMatchObject({ status: 0 });
     await stage.advance(3 * minuteMs);
-    expect(pages(stage, /old cluster/)).toEqual(sent);
+    expect(pages(stage, /still has data/)).toEqual(sent);
   }),
 );
 

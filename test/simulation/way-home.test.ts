@@ -172,7 +172,8 @@ test('a cluster that clients still write to is on no list, although another Regi
     const stop = startForgottenWriter(stage);
     await moveToSpare(stage, gdf);
     await wait(stage, 40);
-    expect([pagesLike(stage, list), commandsIn((await gdf('gdf status')).text)]).toEqual([[], []]);
+    const saveWrites = 'gdf backup catalog-use1@us-east-1';
+    expect([pagesLike(stage, list), commandsIn((await gdf('gdf status')).text)]).toEqual([[], [saveWrites]]);
     stop();
   }));
 

@@ -46,6 +46,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/shared-incidents.test.ts',
     'test/simulation/split-services.test.ts',
     'test/simulation/stranded-services.test.ts',
+    'test/simulation/stranded-writes.test.ts',
     'test/simulation/overview.test.ts',
     'test/simulation/restored-cluster.test.ts',
     'test/simulation/rotation.test.ts',
@@ -72,6 +73,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/upgrade/newest-release.test.ts',
     'test/upgrade/open-incidents.test.ts',
     'test/upgrade/restore-notes.test.ts',
+    'test/upgrade/stranded-writes.test.ts',
   ],
   'An upgrade in place. Each synthesises the stacks of a release, and those of today in both layouts.': [
     'test/upgrade/export.world.test.ts',

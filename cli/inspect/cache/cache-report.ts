@@ -15,7 +15,7 @@ import { evaluateCacheClients, findCacheOutage, listCacheDifferences } from './c
 import { listCutoverCaveats, recommendCacheAction } from './cache-recommendation.ts';
 import { listStatusTasks, toSituation } from './cache-situation.ts';
 import { listWritesNotes } from './cache-writes.ts';
-import { hasOngoingWrites, listOldClusterNotes, listSavedWritesCaveats } from './old-clusters.ts';
+import { hasOngoingWrites, listOldClusterNotes, listStrandedWritesAdvice } from './old-clusters.ts';
 import type { CacheRegion, CacheState } from './read-cache.ts';
 import {
   findActiveParameter,
@@ -44,10 +44,8 @@ export const buildCacheReport = (cacheState: CacheState, options: PrintOptions):
     notes,
     steps,
     tasks,
-    taskCaveats: [
-      ...listTaskCaveats(toSituation(cacheState), tasks, (to) => listCutoverCaveats(cacheState, to)),
-      ...listSavedWritesCaveats(cacheState),
-    ],
+    taskCaveats: listTaskCaveats(toSituation(cacheState), tasks, (to) => listCutoverCaveats(cacheState, to)),
+    taskDetails: listStrandedWritesAdvice(cacheState),
   };
   return buildStatusReport(findings, { ...cacheState, inUse: findActiveRegionName(regions) }, options);
 };

@@ -81,11 +81,17 @@ export const listSavedWritesAdvice = (
   return backup ? [adviseOnSavedWrites(name, { id: cluster.id, backup })] : [];
 };
 
-/** For the list of remaining tasks, which offers to delete these clusters. One with recent writes has its own note. */
-export const listSavedWritesCaveats = (cacheState: CacheState): readonly Advice[] =>
-  (cacheState.oldClusters ?? [])
-    .filter(({ usage }) => !usage?.writes?.isOverdue && !usage?.writes?.isOngoing)
-    .flatMap((cluster) => listSavedWritesAdvice(cacheState, cluster));
+/** For the remaining tasks, which offer to delete these clusters. One with ongoing or overdue writes has its own note. */
+export const listStrandedWritesAdvice = (cacheState: CacheState): readonly Advice[] => {
+  const { name, oldClusters = [], oldClusterBackups = [] } = cacheState;
+  return oldClusters.flatMap((cluster) => {
+    const writes = cluster.usage?.writes;
+    if (!writes) return listSavedWritesAdvice(cacheState, cluster);
+    if (writes.isOngoing || writes.isOverdue) return [];
+    const backup = findSavedWrites(oldClusterBackups, cluster);
+    return [adviseOnStoppedWrites(name, { ...cluster, backup, lastAt: writes.lastAt })];
+  });
+};
 
 /** The notes for clusters that show no writes right now, but are not known to be idle. */
 export const listOldClusterNotes = ({ name, oldClusters = [], oldClusterBackups = [] }: CacheState): readonly Note[] =>
@@ -98,7 +104,10 @@ export const listOldClusterNotes = ({ name, oldClusters = [], oldClusterBackups 
     const text = `${pause}. ${describeClientWrites(id, usage.writes)}. ${resolution}`;
     const backup = findSavedWrites(oldClusterBackups, { region, id });
     const recovery = adviseOnStoppedWrites(name, { region, id, backup, lastAt: usage.writes.lastAt });
-    return [{ ...toWarningNote(text), summary: `${pause}. ${resolution}` }, toWarningNote(recovery)];
+    return [
+      { ...toWarningNote(text), summary: `${pause}. ${resolution}` },
+      { ...toWarningNote(recovery), summary: 'To see how to get those writes back, run the command with a name.' },
+    ];
   });
 
 const describeNoData = (cluster: string): string =>

@@ -53,6 +53,8 @@ interface CacheFindings
   extends Pick<HeadlineInput, 'clients' | 'summary' | 'move'>,
     Omit<StatusReport, 'headline' | 'tasks'> {
   readonly tasks?: RemainingTasks;
+  /** Follows the tasks in the view of one cache. The overview has no room for a command for each cache. */
+  readonly taskDetails?: readonly Advice[];
 }
 
 /**
@@ -71,7 +73,11 @@ export const buildStatusReport = (
   const ownSteps = withoutDeferredSteps(listSteps({ ...findings, move }, context, options.config));
   const steps = ownSteps.toSpliced(ownSteps.findLastIndex(isUrgent) + 1, 0, ...pagerFailures.map(toPagerStep));
   const [tasks = [], taskCaveats = []] = steps.some(defersOwnTasks) ? [[]] : [findings.tasks, findings.taskCaveats];
-  const taskLines = [...describeRemainingTasks(options.config, tasks), ...taskCaveats];
+  const taskLines = [
+    ...describeRemainingTasks(options.config, tasks),
+    ...taskCaveats,
+    ...(tasks.length > 0 ? (findings.taskDetails ?? []) : []),
+  ];
   const format = (selected: readonly NextStep[]) => selected.flatMap((step) => formatStep(step, options));
   const reminders = taskLines.length > 0 ? steps.filter((step) => !isUrgent(step)) : [];
   const remaining = [...taskLines.map((text) => formatForTerminal(options, text)), ...format(reminders)];

@@ -73,6 +73,10 @@ export const isBackupPending = ({ attempt, backup }: StrandedWrites, now: Date):
   !(backup && Date.parse(backup.dataFrom) >= Date.parse(attempt.at) - minuteMs);
 
 const retryAfterMs = hourMs;
+/** Longer than CloudWatch's delay, and shorter than the idle time after which `gdf cleanup` deletes the cluster. */
+const minPauseMs = 7 * minuteMs;
+/** ElastiCache allows only 20 backups of a node in a day, and `gdf cleanup` needs two of them. */
+const minGapMs = 2 * hourMs;
 
 interface Schedule {
   readonly every: string;
@@ -81,19 +85,23 @@ interface Schedule {
 }
 
 /**
- * Returns the attempt to record if a backup is due: at once, then on the cache's schedule, and once more when the writes
- * have ended. A backup that has not completed is retried once in between. ElastiCache allows only 20 a day.
+ * Returns the attempt to record if a backup is due: at once, then on the cache's schedule, and when the writes have
+ * stopped. A scheduled job stops after each of its runs, so a second pause in a row counts only once the cluster is idle.
+ * A backup that has not completed is retried once.
  */
 export const planAttempt = (stranded: StrandedWrites, { every, usage, now }: Schedule): StrandedWrites['attempt'] => {
   const { writtenAt, emptyAt, attempt, backup } = stranded;
   if (writtenAt === undefined || [backup?.dataFrom, emptyAt].some((at) => isAfterMinute(at, writtenAt)))
     return undefined;
   const at = now.toISOString();
-  if (!attempt) return { at, isRetry: false };
+  if (!attempt) return { at, reason: 'first' };
+  const { reason } = attempt;
   const sinceMs = now.getTime() - Date.parse(attempt.at);
-  if (sinceMs >= parseIntervalMs(every) || (usage?.isIdle && !isAfterMinute(attempt.at, writtenAt)))
-    return { at, isRetry: false };
-  return !attempt.isRetry && sinceMs >= retryAfterMs && isBackupPending(stranded, now)
-    ? { at, isRetry: true }
+  if (sinceMs >= parseIntervalMs(every)) return { at, reason: 'schedule' };
+  const isPaused = usage?.isReporting && now.getTime() - Date.parse(writtenAt) >= minPauseMs;
+  const isPauseDue = reason === 'first' || usage?.isIdle || (reason !== 'pause' && sinceMs >= minGapMs);
+  if (isPaused && isPauseDue && !isAfterMinute(attempt.at, writtenAt)) return { at, reason: 'pause' };
+  return reason !== 'retry' && sinceMs >= retryAfterMs && isBackupPending(stranded, now)
+    ? { at, reason: 'retry' }
     : undefined;
 };

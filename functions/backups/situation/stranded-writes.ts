@@ -1,4 +1,4 @@
-import { type Advice, advice } from '../../contract/advice.ts';
+import { type Advice, advice, withStatement } from '../../contract/advice.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { Page } from '../../contract/page.ts';
 import { formatQualifiedId } from '../../paging/pages/cluster-commands.ts';
@@ -13,10 +13,14 @@ export const adviseOnSavedWrites = (
   name: string,
   { id, backup }: { readonly id: string; readonly backup: SavedWrites },
 ): Advice => {
-  const contents = `${backup.name} has the keys of the old cluster ${id} as of ${formatDateTime(backup.dataFrom)}.`;
+  const contents = withStatement(
+    'SavedWrites',
+    `${backup.name} has the keys of the old cluster ${id} as of ${formatDateTime(backup.dataFrom)}.`,
+    id,
+  );
   return backup.canLoad
     ? advice`${contents} To add those that the active cluster lacks: ${gdfCommand('load', name, { backup: backup.name })}`
-    : `${contents} They may be data that a rollback or an empty restore was meant to discard.`;
+    : advice`${contents} They may be data that a rollback or an empty restore was meant to discard.`;
 };
 
 export const loadCaveat =
@@ -59,11 +63,7 @@ export const buildSavedWritesPage = (
   runbookSections: ['OldClusterInUse'],
   clients: { state: 'unchecked' },
   summary: `${old.id} may have writes that the active cluster lacks, so it was backed up.`,
-  action: isWritten
-    ? `Find out what is still writing to ${old.id}.`
-    : old.backup.canLoad
-      ? 'Decide whether you need those writes.'
-      : 'Nothing to do, unless you need those writes.',
+  action: isWritten ? `Find out what is still writing to ${old.id}.` : 'Decide whether you need those writes.',
   facts: [
     ...(isWritten ? adviseOnOngoingWrites(name, old) : [adviseOnSavedWrites(name, old)]),
     ...(old.backup.canLoad ? [loadCaveat] : []),

@@ -40,6 +40,11 @@ export const newHostIn = reading('the host that applications need', (content) =>
   return typeof value === 'string' ? value : undefined;
 });
 
+export const savedClusterIn = reading(
+  'the old cluster that has been backed up',
+  (content) => statementsOf(content).find(({ code }) => code === 'SavedWrites')?.value,
+);
+
 export const mayOverestimate = states('Overestimate');
 export const saysRunEnded = states('RunEnded');
 export const mentionsMove = states('Moved');

@@ -1,6 +1,7 @@
 import { isA } from '../events.ts';
 import { incidentsOf, isIncidentOf } from '../pager.ts';
 import { isOldClusterPage } from '../readings/pages.ts';
+import { savedClusterIn } from '../readings/statements.ts';
 import { showsStillWriting } from '../readings/words.ts';
 import { lacks } from '../services.ts';
 import {
@@ -30,6 +31,15 @@ export const strayWritesAreReported = (story: Story): readonly Finding[] => [
     findMissingIncident(story, period),
   ),
 ];
+
+/** By the time that the incident is due, a page also names a backup of that cluster. */
+export const strayWritesAreSaved = (story: Story): readonly Finding[] =>
+  listPeriods(story, (look) => !look.isWriterDown && !look.isPartitioned).flatMap((period) => {
+    const at = period.from + INCIDENT_WITHIN_MS;
+    const isSaved = story.pages.some((page) => page.at <= at && savedClusterIn(page) === period.id);
+    const text = `${describe(story, period)}, and no page has named its backup by ${formatStoryTime(story, at)}`;
+    return isSaved || period.to < at ? [] : { kind: 'not in a backup', at, text };
+  });
 
 /** A time in which an old cluster kept receiving writes, and its Region could have reported them. */
 interface Period {

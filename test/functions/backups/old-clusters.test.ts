@@ -108,7 +108,7 @@ const parameter = { primaryRegion: away, primary: `${abroad.id}.example` } as ne
 const printed = (texts: readonly unknown[] = []) => print({} as never, joinAdvice(texts as never, '\n'));
 
 test.each([
-  ['a path', peered, /^Decide .*\n.*--existing.*\nTo keep catalog-usw2 and lose .* catalog-usw2.example\.$/],
+  ['a path', peered, /^Decide .*\n.*--existing.*\nTo keep catalog-usw2, which lacks .* catalog-usw2.example\.$/],
   [
     'no path',
     apart,
@@ -150,6 +150,6 @@ test.each([
   [spare, 'restore.us-east-1.spare'],
 ])('the page names both hosts, and the setting that releases %o', (cluster, setting) => {
   const { facts, details } = { ...problemOf(usageOf(range(0, 20)), false, cluster) };
-  expect(printed(facts)).toMatch(/not backed up.*old\.example.*catalog-usw2\.example/s);
+  expect(printed(facts)).toMatch(/not copied.*old\.example.*catalog-usw2\.example/s);
   expect(printed(details)).toContain(`backups.catalog.${setting} to a free ID`);
 });

@@ -193,25 +193,34 @@ describe('the cutover', () => {
 
 describe('the schedule', () => {
   const idle = { writes: undefined, isReporting: true, isIdle: true };
-  const started = (ageMs: number, isRetry = false) => ({ attempt: { at: ago(ageMs), isRetry } });
-  const saved = (ageMs: number) => ({ ...started(ageMs), backup: { name: 'a', dataFrom: ago(ageMs) } });
+  type Reason = NonNullable<StrandedWrites['attempt']>['reason'];
+  const busy = { ...idle, isIdle: false };
+  const started = (ageMs: number, reason: Reason = 'first') => ({ attempt: { at: ago(ageMs), reason } });
+  const saved = (ageMs: number, reason?: Reason) => ({
+    ...started(ageMs, reason),
+    backup: { name: 'a', dataFrom: ago(ageMs) },
+  });
+  const [writing, paused] = [{ writtenAt: ago(6 * minuteMs) }, { writtenAt: ago(7 * minuteMs) }];
 
-  test.each<[string, Omit<StrandedWrites, 'leftAt'>, boolean, boolean | undefined]>([
-    ['no writes', {}, true, undefined],
-    ['the first writes', { writtenAt: ago(0) }, false, false],
-    ['an empty cluster', { writtenAt: ago(hourMs), emptyAt: ago(0) }, false, undefined],
-    ['writes that are in a backup', { writtenAt: ago(3 * dayMs), ...saved(2 * dayMs) }, true, undefined],
-    ['later writes', { writtenAt: ago(0), ...saved(5 * hourMs) }, false, undefined],
-    ['later writes, an interval later', { writtenAt: ago(0), ...saved(dayMs) }, false, false],
-    ['later writes that have ended', { writtenAt: ago(2 * hourMs), ...saved(5 * hourMs) }, true, false],
-    ["writes in the backup's own minute", { writtenAt: ago(5 * hourMs + 1), ...saved(5 * hourMs) }, true, false],
-    ['a running backup', { writtenAt: ago(dayMs), ...started(minuteMs) }, true, undefined],
-    ['a failed backup', { writtenAt: ago(dayMs), ...started(hourMs) }, true, true],
-    ['a failed retry', { writtenAt: ago(dayMs), ...started(5 * hourMs, true) }, true, undefined],
-  ])('%s', (_, stranded, isIdle, isRetry) =>
-    expect(planAttempt({ leftAt, ...stranded }, { every: '1d', usage: isIdle ? idle : undefined, now })?.isRetry).toBe(
-      isRetry,
-    ),
+  test.each<[string, Omit<StrandedWrites, 'leftAt'>, typeof idle | undefined, Reason | undefined]>([
+    ['no writes', {}, idle, undefined],
+    ['the first writes', writing, undefined, 'first'],
+    ['an empty cluster', { ...writing, emptyAt: ago(0) }, busy, undefined],
+    ['writes that are in a backup', { writtenAt: ago(3 * dayMs), ...saved(2 * dayMs) }, idle, undefined],
+    ['later writes', { ...writing, ...saved(5 * hourMs) }, busy, undefined],
+    ['later writes, an interval later', { ...writing, ...saved(dayMs) }, busy, 'schedule'],
+    ['a pause soon after the first backup', { ...paused, ...saved(10 * minuteMs) }, busy, 'pause'],
+    ["a pause in the backup's own minute", { ...paused, ...saved(6.5 * minuteMs) }, busy, 'pause'],
+    ['a gap in the metrics', { ...paused, ...saved(10 * minuteMs) }, undefined, undefined],
+    ['a pause soon after a later backup', { ...paused, ...saved(hourMs, 'schedule') }, busy, undefined],
+    ['a pause long after it', { ...paused, ...saved(2 * hourMs, 'schedule') }, busy, 'pause'],
+    ['the next pause of a job', { ...paused, ...saved(5 * hourMs, 'pause') }, busy, undefined],
+    ['the end of that job', { writtenAt: ago(2 * hourMs), ...saved(5 * hourMs, 'pause') }, idle, 'pause'],
+    ['a running backup', { writtenAt: ago(dayMs), ...started(minuteMs) }, idle, undefined],
+    ['a failed backup', { writtenAt: ago(dayMs), ...started(hourMs) }, idle, 'retry'],
+    ['a failed retry', { writtenAt: ago(dayMs), ...started(5 * hourMs, 'retry') }, idle, undefined],
+  ])('%s', (_, stranded, usage, reason) =>
+    expect(planAttempt({ leftAt, ...stranded }, { every: '1d', usage, now })?.reason).toBe(reason),
   );
 
   test('nothing waits for a backup that was never started, or that cannot still be running', () =>
