@@ -1,6 +1,6 @@
 import type { WatchPorts } from '../../backup-ports.ts';
 import { listEcsServices, listRegionsWithServices } from '../../contract/ecs-services.ts';
-import type { ActiveAlert, ReconcileMemory } from '../../contract/journal.ts';
+import type { ReconcileMemory } from '../../contract/journal.ts';
 import { names } from '../../contract/names.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { getLastPagedAt } from '../../problems/active-alerts.ts';
@@ -23,8 +23,6 @@ import { toClusterRecordKey } from './records.ts';
 
 interface CacheContext extends Omit<LocalCache, 'localRegion'> {
   readonly services: readonly RegionServices[];
-  /** The active alerts in the cluster's Region. */
-  readonly alerts: readonly ActiveAlert[] | undefined;
 }
 
 /**
@@ -33,7 +31,7 @@ interface CacheContext extends Omit<LocalCache, 'localRegion'> {
  */
 export const readOldCluster = async (
   { clock, parameters, writeHistory }: Pick<WatchPorts, 'clock' | 'parameters' | 'writeHistory'>,
-  { name, cache, services, alerts = [] }: CacheContext,
+  { name, cache, services }: CacheContext,
   { region, id, member: reading }: ClusterReading,
 ): Promise<OldCluster> => {
   const member = valueOrUndefined(reading);
@@ -42,9 +40,7 @@ export const readOldCluster = async (
   if (!member || !changedAt) return cluster;
   const to = clock.now();
   const history = await writeHistory({ id, nodes: member.nodes, from: new Date(to.getTime() - historyMs), to });
-  const alert = alerts.find(({ reason }) => reason === getAlertName({ reason: 'OldClusterInUse', of: id }));
-  const overdueAt = alert?.firstSeenAt === undefined ? undefined : Date.parse(alert.firstSeenAt);
-  const deadlines = getDeadlines({ cache, region, changedAt: changedAt.getTime(), services, overdueAt });
+  const deadlines = getDeadlines({ name, cache, region, changedAt: changedAt.getTime(), services });
   const usage = evaluateOldCluster(history, { ...deadlines, now: to.getTime() });
   return { ...cluster, usage, settledAt: deadlines.reportFrom };
 };
@@ -66,7 +62,7 @@ export const listOldClusterProblems = async (
     const unknown = wasPaged ? keepOldClusterProblem(cluster.id) : undefined;
     const member = valueOrUndefined(cluster.member);
     if (!canAdvise || !member) return unknown;
-    const old = await readWithTimeout(ports, { ...pass, alerts: state.standing }, cluster);
+    const old = await readWithTimeout(ports, pass, cluster);
     const backup = await backUpOldCluster(ports, { ...pass, parameter }, { ...cluster, ...old, member });
     return old ? findOldClusterProblem({ ...old, backup }, { ...pass, parameter, wasPaged }) : unknown;
   };
@@ -82,7 +78,7 @@ const maxReadMs = 5000;
 
 const readWithTimeout = (
   ports: WatchPorts,
-  cacheEntry: LocalCache & Pick<CacheContext, 'alerts'>,
+  cacheEntry: LocalCache,
   cluster: ClusterReading,
 ): Promise<OldCluster | undefined> =>
   Promise.race([
