@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { east, event, incident, page, ran, type StoryOverrides, stated, story, west } from './a-story.ts';
 import { newHostIsReported } from './rules/new-host-is-reported.ts';
 import { oldClusterIncidentIsTrue } from './rules/old-cluster-incident-is-true.ts';
-import { strayWritesAreReported, strayWritesAreSaved } from './rules/stray-writes-are-reported.ts';
+import { strayWritesAreReported } from './rules/stray-writes-are-reported.ts';
 import { type Finding, MINUTE_MS as minute, type Snapshot, type Story, snapshotEveryMs } from './story.ts';
 
 const onOld = { writer: east, cluster: 'old', host: 'old.example', otherClusters: ['new'] };
@@ -72,7 +72,7 @@ const recreated = (originalId: string, isByRestore: boolean): StoryOverrides => 
   restored: [{ at: 20 * minute, region: east, id: 'old', isWhole: false, corruption: undefined, isByRestore }],
 });
 
-const [noIncident, noStatus] = ['not by an incident', 'not by gdf status'];
+const [noIncident, noStatus, noBackup] = ['not by an incident', 'not by gdf status', 'not by a backup'];
 
 test.each<Row>([
   ['an incident opens in time', [written(5, 40), paged(20)], []],
@@ -105,18 +105,18 @@ test.each<Row>([
   ['status does not', [written(5, 15), status(10)], [noStatus]],
   ['status does not yet', [written(5, 15), status(9)], []],
 ])('writes to an old cluster: %s', (_, overrides, kinds) => {
-  expect(kindsOf(strayWritesAreReported, overrides)).toEqual(kinds);
+  expect(kindsOf(strayWritesAreReported, overrides).filter((kind) => kind !== noBackup)).toEqual(kinds);
 });
 
 const saved = (at: number, id = 'old') => ({ pages: [page(at, 'over', stated('SavedWrites', id))] });
 
 test.each<Row>([
   ['a page names it in time', [written(5, 40), saved(20)], []],
-  ['a page names it late', [written(5, 40), saved(21)], ['not in a backup']],
-  ["a page names another cluster's", [written(5, 40), saved(12, 'other')], ['not in a backup']],
+  ['a page names it late', [written(5, 40), saved(21)], [noBackup]],
+  ["a page names another cluster's", [written(5, 40), saved(12, 'other')], [noBackup]],
   ['the writes stop before it is due', [written(5, 19)], []],
 ])("an old cluster's backup: %s", (_, overrides, kinds) => {
-  expect(kindsOf(strayWritesAreSaved, overrides)).toEqual(kinds);
+  expect(kindsOf(strayWritesAreReported, [paged(16), ...overrides])).toEqual(kinds);
 });
 
 const [unfounded, early, open] = [

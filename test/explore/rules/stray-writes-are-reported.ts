@@ -23,23 +23,16 @@ export const INCIDENT_WITHIN_MS = 15 * MINUTE_MS;
  * and the cluster's Region has an open incident within fifteen. The time starts again after a cutover, and after any
  * period in which that Region could not detect the cutover or was hindered by a fault. It does not run while a listed
  * service has old tasks, whose writes are expected: `services-follow.ts` covers a rollout that does not end.
- * The incident tells people to leave the old cluster, so it also waits while the active one is down or cut off.
+ * The incident tells people to leave the old cluster, so it also waits while the active one is down or cut off. By
+ * the time that it is due, a page has also named a backup of the old cluster.
  */
 export const strayWritesAreReported = (story: Story): readonly Finding[] => [
   ...listPeriods(story, () => true).flatMap((period) => findSilentStatus(story, period)),
-  ...listPeriods(story, (look) => !look.isWriterDown && !look.isPartitioned).flatMap((period) =>
-    findMissingIncident(story, period),
-  ),
+  ...listPeriods(story, (look) => !look.isWriterDown && !look.isPartitioned).flatMap((period) => [
+    ...findMissingIncident(story, period),
+    ...findMissingBackup(story, period),
+  ]),
 ];
-
-/** By the time that the incident is due, a page also names a backup of that cluster. */
-export const strayWritesAreSaved = (story: Story): readonly Finding[] =>
-  listPeriods(story, (look) => !look.isWriterDown && !look.isPartitioned).flatMap((period) => {
-    const at = period.from + INCIDENT_WITHIN_MS;
-    const isSaved = story.pages.some((page) => page.at <= at && savedClusterIn(page) === period.id);
-    const text = `${describe(story, period)}, and no page has named its backup by ${formatStoryTime(story, at)}`;
-    return isSaved || period.to < at ? [] : { kind: 'not in a backup', at, text };
-  });
 
 /** A time in which an old cluster kept receiving writes, and its Region could have reported them. */
 interface Period {
@@ -104,6 +97,13 @@ const findMissingIncident = (story: Story, period: Period): readonly Finding[] =
   if (isOpen || sharesIncident(story, { ...period, at }) || period.to < at) return [];
   const text = `${describe(story, period)}, and none is open at ${formatStoryTime(story, at)}`;
   return [{ kind: 'not by an incident', at, text }];
+};
+
+const findMissingBackup = (story: Story, period: Period): readonly Finding[] => {
+  const at = period.from + INCIDENT_WITHIN_MS;
+  if (period.to < at || story.pages.some((page) => page.at <= at && savedClusterIn(page) === period.id)) return [];
+  const text = `${describe(story, period)}, and no page has named its backup by ${formatStoryTime(story, at)}`;
+  return [{ kind: 'not by a backup', at, text }];
 };
 
 /** Problems share an incident only if they began within ten minutes of each other. Either page may be a pass late. */
