@@ -190,6 +190,7 @@ export type WatchPorts = Pick<
   BackupPorts,
   | 'clock'
   | 'clusters'
+  | 'executions'
   | 'functions'
   | 'journal'
   | 'log'
