@@ -2,6 +2,7 @@ import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
 import { monitoring } from '../aws/monitoring.ts';
 import { parameters } from '../aws/parameters.ts';
+import { records } from '../aws/records.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import { GameDayInput, type Soak } from '../contract/game-day.ts';
@@ -12,6 +13,7 @@ import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
+import { readRecordTtlMs } from '../publication/io/dns-record.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 import { verifyPublishedParameter } from '../state/io/check-published.ts';
@@ -21,7 +23,7 @@ import { getDatastore } from '../state/observation.ts';
 
 type HandlerPorts = Pick<
   Ports,
-  'clock' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'secrets' | 'topology'
+  'clock' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'records' | 'secrets' | 'topology'
 >;
 
 /** How long clients may need to connect to the new primary after its name resolves. */
@@ -43,12 +45,11 @@ export const watchSoak =
     const published = valueOrUndefined(await readRegionParameter(ports, { region: localRegion, name }));
     const parameter = published && (await verifyPublishedParameter(ports, { name, datastore, parameter: published }));
     const touchResult = valueOrUndefined(await touchCaches(ports, { localRegion, name, datastore, parameter }));
-    const ttlMs = datastore.dns === 'none' ? 0 : datastore.dns.ttl * 1000;
+    const alarms = await readClientAlarms(ports, datastore);
+    const isFiring = alarms.some(({ alarm }) => valueOrUndefined(alarm)?.state === 'ALARM');
+    const ttlMs = isFiring ? await readRecordTtlMs(ports, datastore) : 0;
     const reconnectedAt = Date.parse(until) - minutes * minuteMs + ttlMs + reconnectMs;
-    const firingAlarm = findAlarmAfterMove(await readClientAlarms(ports, datastore), {
-      followedAt: reconnectedAt,
-      now,
-    });
+    const firingAlarm = findAlarmAfterMove(alarms, { followedAt: reconnectedAt, now });
     const alarm = firingAlarm && `${firingAlarm} is in ALARM`;
     return {
       isOver: alarm !== undefined || now >= Date.parse(until) || findLaterPrimary(day, published) !== undefined,
@@ -62,7 +63,7 @@ export const watchSoak =
 
 export const watchSoakStep = step(
   GameDayInput,
-  { clock, functions, journal, monitoring, parameters, secrets, topology },
+  { clock, functions, journal, monitoring, parameters, records, secrets, topology },
   watchSoak,
 );
 export const handler = toLambdaHandler(watchSoakStep);

@@ -64,7 +64,7 @@ export const planDnsRecordChange = (desired: PublishedEndpoint, existing: Existi
 };
 
 /** In seconds, as in the configuration. Clients that cached a record for longer would follow a failover too late. */
-const maxTtl = 300;
+export const maxTtl = 300;
 
 export const isTtlAboveLimit = ({ ttl }: Pick<RecordSet, 'ttl'>): boolean => ttl > maxTtl;
 

@@ -81,6 +81,7 @@ const createTasks = (scope: Construct, { context, allow }: GrantProps): Readonly
       allow.readAlarms,
       allow.readJournal,
       allow.readMembers,
+      allow.readRecords,
     ]),
     MoveHome: task('MoveHome', [
       allow.startSwitchovers(...listHomeRegions(context)),

@@ -108,6 +108,7 @@ export const createArnBuilder = ({ config, region: localRegion }: RegionContext)
     accountRoot: arn('iam', '', `${account}:root`),
     policy: (pathAndName: string) => arn('iam', '', `${account}:policy/${pathAndName}`),
     zone: (id: string) => arn('route53', '', `:hostedzone/${id}`),
+    anyRecordChange: arn('route53', '', ':change/*'),
   };
 };
 

@@ -137,6 +137,8 @@ export interface People {
   readonly setAutomationSwitch: (region: string, value: string | undefined) => Promise<void>;
   /** Replaces the record by a CNAME to any host. An epoch is written beside it in the same batch. */
   readonly editRecord: (host: string, epoch?: string) => Promise<void>;
+  /** Changes only the record's TTL, in seconds. */
+  readonly setRecordTtl: (ttl: number) => Promise<void>;
   readonly deleteRecord: () => Promise<void>;
   /** Deletes the epoch beside the record. */
   readonly deleteEpochRecord: () => Promise<void>;

@@ -1,11 +1,11 @@
 import { type Advice, advice, gdf } from '../../../functions/contract/advice.ts';
-import { formatDuration, minuteMs } from '../../../functions/shared/time.ts';
-import { pause } from '../../aws/concurrency.ts';
+import { formatDuration } from '../../../functions/shared/time.ts';
 import { formatForTerminal } from '../../output/format-advice.ts';
 import { terminal, withDeferredInterrupt, withInterruptWarning } from '../../output/terminal.ts';
 import { createProgressPrinter } from '../../runs/step-lines.ts';
 import { getRowNames } from '../restore-batch/batch.ts';
 import { formatSuggestions } from '../restore-batch/notes.ts';
+import { waitForDns } from '../restore-fresh/dns-wait.ts';
 import { listHostAdvice, readPreviousHost } from '../restore-fresh/hosts.ts';
 import { originalIdReusedNote, replacesOriginal } from '../restore-fresh/original-id.ts';
 import {
@@ -96,34 +96,17 @@ const finish = async (
   const locations = await readLocations(groupMove.session, names);
   if (rows.some(({ outcome }) => outcome !== 'moved' && outcome !== 'unchanged'))
     return describePartialMove(groupMove, { rows, locations });
-  const resolvableAt = Date.now() + getDnsDelayMs(rows);
   const current = await readClients(groupMove, names);
   const isWaiting = !isInterrupted && listPendingClients(current).length > 0;
-  const clients = isWaiting ? await followClients(groupMove, { names, current }) : current;
-  // Also after Ctrl-C, because running the command again would find nothing left to wait for.
-  await waitForDns(groupMove, resolvableAt - Date.now());
-  const results = await Promise.all(rows.map((row) => checkForLateWrites(groupMove, row)));
-  return describeCompletedMove(groupMove, { rows: results, locations, ...clients });
-};
-
-/**
- * A backed-up cache's old cluster still accepts writes, so a writer that resolves the old record would lose them. Route 53
- * generally propagates a change within a minute, and resolvers then keep the old answer for the TTL.
- */
-const getDnsDelayMs = (rows: readonly MoveRow[]): number =>
-  Math.max(
-    0,
-    ...rows.map(({ outcome, move }) =>
-      outcome === 'moved' && move && move.cache.dns !== 'none' ? minuteMs + move.cache.dns.ttl * 1000 : 0,
+  const [clients, pendingRecords] = await Promise.all([
+    isWaiting ? followClients(groupMove, { names, current }) : current,
+    withInterruptWarning(
+      suggestResuming(groupMove, 'The caches have moved, but clients may still be writing to the old clusters.'),
+      () => waitForDns(groupMove.session, { names, region: groupMove.request.region }),
     ),
-  );
-
-const waitForDns = async (groupMove: GroupMove, ms: number): Promise<void> => {
-  if (ms <= 0) return;
-  printHeading(`Waiting ${formatDuration(ms)} for the DNS changes to reach the clients.`);
-  await withInterruptWarning('The caches have moved, but DNS may still return the old clusters.', () =>
-    pause(groupMove.session, ms),
-  );
+  ]);
+  const results = await Promise.all(rows.map((row) => checkForLateWrites(groupMove, row)));
+  return describeCompletedMove(groupMove, { rows: results, locations, pendingRecords, ...clients });
 };
 
 const withHostAdvice = async (row: MoveRow): Promise<MoveRow> => {

@@ -73,9 +73,12 @@ export const describePartialMove = (groupMove: GroupMove, finalState: FinalState
 };
 
 /** The end of a move whose caches are all in the target Region. */
-export const describeCompletedMove = (groupMove: GroupMove, finalState: FinalState & Clients): MoveEnd => {
+export const describeCompletedMove = (
+  groupMove: GroupMove,
+  finalState: FinalState & Clients & { readonly pendingRecords: readonly string[] },
+): MoveEnd => {
   const [{ session, request }, { rows, services }] = [groupMove, finalState];
-  const pending = listPendingClients(finalState);
+  const pending = [...listPendingClients(finalState), ...finalState.pendingRecords];
   const table = formatResultTable(groupMove, finalState);
   const location = `${rows.length === 1 ? `${getRowNames(rows).join()} is` : `All ${rows.length} caches are`} in ${request.region}`;
   if (pending.length > 0 || rows.some(({ ok }) => !ok)) {

@@ -1,6 +1,8 @@
 import { getSiblingCluster, toClusterId } from '../../../functions/backups/clusters.ts';
 import { chooseMoveTarget } from '../../../functions/backups/situation/choose-slot.ts';
+import { toDnsWaitCommand } from '../../../functions/backups/situation/commands.ts';
 import { describeSettingsToAdd } from '../../../functions/backups/situation/wording.ts';
+import { advice } from '../../../functions/contract/advice.ts';
 import { findBackedUpDatastore, getRecoveryRegion } from '../../../functions/contract/backup-clusters.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { getFirstCluster } from '../../../functions/state/published-cluster.ts';
@@ -11,15 +13,16 @@ import { toSituation } from '../../inspect/cache/cache-situation.ts';
 import { type CacheState, readCache } from '../../inspect/cache/read-cache.ts';
 import { describeRejectedReads } from '../../inspect/cache/read-caches.ts';
 import { readSplitAdvice } from '../../inspect/services/read-split-warning.ts';
-import { formatAsInPage } from '../../output/format-advice.ts';
+import { formatAsInPage, formatForTerminal } from '../../output/format-advice.ts';
 import { gdf } from '../../output/programs.ts';
 import { assertInteractive, confirm } from '../../output/prompts.ts';
 import { requireRegionOf } from '../../output/require-one-of.ts';
-import { terminal } from '../../output/terminal.ts';
+import { terminal, withInterruptWarning } from '../../output/terminal.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import type { RunOptions } from '../../runs/dry-run-then-run.ts';
+import { waitForDns } from './dns-wait.ts';
 import { describeMoveLocation, isMoveSuccess, type Move, type MoveResult, type Reporter } from './move.ts';
-import { formatMoveResult, withConnectivityWarning } from './move-lines.ts';
+import { formatMoveResult, withConnectivityWarning, withPendingRecord } from './move-lines.ts';
 import { findMoveBlocker } from './preconditions.ts';
 import { dryRunMove, executeMove, type MoveContext } from './steps.ts';
 
@@ -109,7 +112,18 @@ const dryRunThenMove = async (move: MoveContext, { dryRun, yes }: RunOptions): P
       `${name} and its clients will be moved to ${describeMoveLocation(move, to)}. The backup starts when you confirm.`,
       name,
     );
-  return executeMove(move);
+  const result = await executeMove(move);
+  return result.outcome === 'moved' ? awaitDns(move, result) : result;
+};
+
+/** Repeating this command would start another move, so `gdf move` continues the wait. */
+const awaitDns = async ({ session, name, to: { region } }: MoveContext, result: MoveResult): Promise<MoveResult> => {
+  const command = toDnsWaitCommand(name, region);
+  const warning = advice`${name} has moved, but DNS may still return the old cluster. Do not start your writers yet. To keep waiting, run: ${command}`;
+  const pending = await withInterruptWarning(formatForTerminal(session, warning), () =>
+    waitForDns(session, { names: [name], region }),
+  );
+  return pending.length === 0 ? result : withPendingRecord(result, { pending, command });
 };
 
 const reportResult = ({ session, name, to, runs }: MoveContext, result: MoveResult): number => {

@@ -5,7 +5,14 @@ import { listMissingSettings } from '../../../functions/backups/restore/create-c
 import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { buildMoveCommands, toOldClusterCleanup } from '../../../functions/backups/situation/commands.ts';
 import { getSlot } from '../../../functions/backups/situation/situation.ts';
-import { type Advice, advice, type Severity, withSeverity, withStatement } from '../../../functions/contract/advice.ts';
+import {
+  type Advice,
+  advice,
+  getStatements,
+  type Severity,
+  withSeverity,
+  withStatement,
+} from '../../../functions/contract/advice.ts';
 import { hasServices } from '../../../functions/contract/ecs-services.ts';
 import type { PageMove } from '../../../functions/contract/page.ts';
 import type { RestoreReport, StartedRestore } from '../../../functions/contract/restore.ts';
@@ -128,14 +135,10 @@ export const describeCompletedMove = (
   const { id } = from;
   const aboutSource = (severity: Severity, describe: (cluster: string) => string): Advice =>
     withSeverity(severity, describe(id), describe('the old cluster'));
-  const restart =
-    cache.dns === 'none'
-      ? 'Restart'
-      : `${degraded.length > 0 ? 'After a page confirms that the DNS record has been updated' : 'Once the DNS name resolves to the new cluster'}, restart`;
   const restartInstruction = aboutSource(
     'reminder',
     (cluster) =>
-      `${restart} any clients that keep connections open, because they are still using ${cluster}. Then start the writers that you stopped.`,
+      `Restart any clients that keep connections open, because they may still be using ${cluster}. Then start the writers that you stopped.`,
   );
   const restartBlockers = describeRestartBlockers(cacheState.services);
   const { warnings, notes } = buildCaveats(move, { stage: 'done', restartBlockers }, [
@@ -155,16 +158,14 @@ export const describeCompletedMove = (
     facts: [
       withSeverity('routine', `The parameter points to ${endpoint}.`),
       ...warnings,
-      ...degraded.map((item) =>
-        aboutSource('stranded', (cluster) => `Not done: ${withFullStop(item)} DNS clients are still using ${cluster}.`),
-      ),
+      ...degraded.map((item) => withSeverity('warning', `At the cutover, ${withFullStop(item)}`)),
       withSeverity(
         'loss',
         `Data written to ${id} after backup ${backup} was not moved.`,
         'Data written to the old cluster after the backup was not moved.',
       ),
       ...listHostAdvice(cache, { host: endpoint, previousHost }),
-      restartInstruction,
+      withStatement('RestartClients', restartInstruction),
       ...(hasServices(cache) ? [aboutSource('loss', (cluster) => describeLateWrites(cluster, restartBlockers))] : []),
       ...notes,
       ...listOlderClusters(move, cacheState).map(
@@ -175,6 +176,20 @@ export const describeCompletedMove = (
     suggestions: [...(isUnused ? [deletion] : []), ['To see what the next restore needs', gdfCommand('ready', name)]],
   };
 };
+
+/** Turns a completed move into one whose DNS record may still return the old cluster. Pure. */
+export const withPendingRecord = (
+  { facts = [] }: MoveResult,
+  { pending, command }: { readonly pending: readonly string[]; readonly command: Advice },
+): MoveResult => ({
+  outcome: 'failed',
+  summary: 'The parameter has moved, but DNS may still return the old cluster. Do not start your writers yet.',
+  facts: [
+    ...pending.map((sentence) => withSeverity('stranded', sentence)),
+    ...facts.filter((fact) => !getStatements(fact).some(({ code }) => code === 'RestartClients')),
+  ],
+  suggestions: [['To keep waiting', command]],
+});
 
 const describeLateWrites = (cluster: string, restartBlockers: readonly string[]): string =>
   `The listed ECS services will keep writing to ${cluster} until they restart${restartBlockers.length > 0 ? '' : ', within minutes'}.`;

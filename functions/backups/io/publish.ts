@@ -9,11 +9,12 @@ import { PublicationFailed, RecordConflict } from '../../contract/errors.ts';
 import type { DnsUpdated } from '../../contract/execution.ts';
 import { names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { RecordChange } from '../../contract/record-change.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { changeDnsRecord } from '../../publication/io/dns-record.ts';
 import { publishParameter } from '../../publication/io/parameter.ts';
-import { valueOrUndefined } from '../../shared/call-result.ts';
+import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { compareEpochs, findHighestEpoch, parseEpoch } from '../../shared/epoch.ts';
 import { describeError } from '../../shared/errors.ts';
 import { readParameterHistory } from '../../state/io/parameter-history.ts';
@@ -28,6 +29,7 @@ import { isCacheHost, isSameCluster } from '../clusters.ts';
 import type { LocalClusters } from '../parameter/local-cluster.ts';
 import { type EvaluatedParameter, evaluateCacheParameter, isForeignEndpoint } from '../parameter/trust.ts';
 import type { CachedParameters, ClusterReading } from '../watch/observation.ts';
+import { saveRecordChange } from './record-change.ts';
 
 interface CacheToPublish extends LocalCache {
   /** The value that each Region currently publishes. */
@@ -142,7 +144,7 @@ export const findSuccessorInDns = async (
  * the DNS record. Returns the steps that failed, which `WatchCaches` retries every minute. Idempotent.
  */
 export const publishCache = async (
-  ports: Pick<Ports, 'journal' | 'parameters' | 'records' | 'topology'>,
+  ports: Pick<Ports, 'clock' | 'journal' | 'parameters' | 'records' | 'topology'>,
   { localRegion, name, cache }: LocalCache,
   parameter: PublishedEndpoint,
 ): Promise<string[]> => {
@@ -160,19 +162,25 @@ export const publishCache = async (
  * query a Region that is down. The old endpoint is therefore also recognised by its host name.
  */
 export const changeCacheDnsRecord = async (
-  ports: Pick<Ports, 'parameters' | 'records'>,
+  ports: Pick<Ports, 'clock' | 'journal' | 'parameters' | 'records'>,
   { localRegion, name, cache }: LocalCache,
   parameter: PublishedEndpoint,
 ): Promise<DnsUpdated> => {
   // A DNS record that missed a cutover points to a host from an earlier parameter, regardless of what the other Region
   // publishes now.
   const knownHosts = (await readParameterHistory(ports, localRegion, name)).flatMap(listEndpointHosts);
-  return changeDnsRecord(ports, { datastore: cache, parameter, knownHosts }).catch(async (error: unknown) => {
+  // A cutover does not depend on the journal. Without this record, gdf assumes the usual time for the propagation.
+  const onChange = (change: Omit<RecordChange, 'epoch' | 'at'>): Promise<unknown> =>
+    attempt(() =>
+      saveRecordChange(ports.journal, name, { ...change, epoch: parameter.epoch, at: ports.clock.now().toISOString() }),
+    );
+  const desired = { datastore: cache, parameter, onChange };
+  return changeDnsRecord(ports, { ...desired, knownHosts }).catch(async (error: unknown) => {
     if (!(error instanceof RecordConflict) || cache.dns === 'none') throw error;
     const recordSets = await ports.records.read(cache.dns.zone, cache.dns.record);
     const localValues = recordSets.flatMap(({ values }) => values).filter((host) => isCacheHost(cache, host));
     if (localValues.length === 0) throw error;
-    return changeDnsRecord(ports, { datastore: cache, parameter, knownHosts: localValues });
+    return changeDnsRecord(ports, { ...desired, knownHosts: localValues });
   });
 };
 

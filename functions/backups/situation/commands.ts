@@ -7,7 +7,12 @@ import type { PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestoreRequest } from '../../contract/restore.ts';
-import { buildCleanupCommand, gdfCleanupCommand, gdfRestoreCommand } from '../../paging/pages/cluster-commands.ts';
+import {
+  buildCleanupCommand,
+  gdfCleanupCommand,
+  gdfMoveCommand,
+  gdfRestoreCommand,
+} from '../../paging/pages/cluster-commands.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import { buildWorkflowListLink } from '../../shared/console-link.ts';
 import { getIdIfAmbiguous, isSameCluster } from '../clusters.ts';
@@ -72,6 +77,9 @@ export const toCutoverCommand = (
 };
 
 export const toTestCommand = (name: string): Advice => gdfRestoreCommand(name, { test: true });
+
+/** For a cache that is already in the Region, `gdf move` only waits until its clients have the endpoint. */
+export const toDnsWaitCommand = (name: string, region: Region): Advice => gdfMoveCommand([name], { region });
 
 export const buildStopCommand = ({ region, arn }: Pick<RestoreExecution, 'region' | 'arn'>): AwsCommand =>
   aws(`stepfunctions stop-execution --region ${region} --execution-arn ${arn}`);

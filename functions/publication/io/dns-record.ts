@@ -3,13 +3,14 @@ import { RecordConflict, Superseded } from '../../contract/errors.ts';
 import type { DnsUpdated } from '../../contract/execution.ts';
 import { names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { RecordChange } from '../../contract/record-change.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import type { Observation } from '../../state/observation.ts';
 import { getTargetHost, listEndpointHosts } from '../../state/published-parameter.ts';
 import type { DnsChange } from '../dns-change.ts';
-import { isTtlAboveLimit, planDnsRecordChange } from '../dns-change.ts';
+import { isTtlAboveLimit, maxTtl, planDnsRecordChange } from '../dns-change.ts';
 
 interface DesiredRecord {
   readonly datastore: Pick<Datastore, 'dns'>;
@@ -21,6 +22,8 @@ interface DesiredRecord {
   readonly knownHosts: readonly string[];
   /** Reads more member endpoints. Only called after a conflict, because it queries other Regions. */
   readonly readMoreHosts?: () => Promise<readonly string[]>;
+  /** Called after Route 53 has accepted a change. */
+  readonly onChange?: (change: Pick<RecordChange, 'changeId' | 'replacedTtl'>) => Promise<unknown>;
 }
 
 /**
@@ -56,8 +59,11 @@ const readAndChange = async ({ records }: Pick<Ports, 'records'>, desired: Desir
       throw new Superseded(change.detail);
     case 'conflict':
       throw new RecordConflict(change.detail);
-    case 'change':
-      return { outcome: 'changed', changeId: await records.change(dns.zone, change) };
+    case 'change': {
+      const changeId = await records.change(dns.zone, change);
+      await desired.onChange?.({ changeId, replacedTtl: change.remove.find(({ type }) => type === 'CNAME')?.ttl });
+      return { outcome: 'changed', changeId };
+    }
   }
 };
 
@@ -92,6 +98,19 @@ export const readDnsRecord = async (
     isTtlTooLong: sets.some((set) => !set.isUnsupported && isTtlAboveLimit(set)),
     change: change.kind === 'conflict' && readMoreHosts ? planChange(await readMoreHosts()) : change,
   };
+};
+
+/**
+ * Reads for how long a resolver may cache the DNS record. An existing record keeps its own TTL, so `dns.ttl` does not
+ * say. If Route 53 cannot be read, this is the longest TTL that a change keeps. Never rejects.
+ */
+export const readRecordTtlMs = async (
+  { records }: Pick<Ports, 'records'>,
+  { dns }: DesiredRecord['datastore'],
+): Promise<number> => {
+  if (dns === 'none') return 0;
+  const sets = valueOrUndefined(await attempt(() => records.read(dns.zone, dns.record)));
+  return (sets?.[0]?.ttl ?? maxTtl) * 1000;
 };
 
 /**

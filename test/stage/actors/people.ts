@@ -123,6 +123,7 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
       services.secretsmanager.putSecret(region, secretIn(config, { name: datastore, region }), text);
     },
     editRecord: (host, epoch) => changeRecord(world, { datastore, action: 'UPSERT', host, epoch, ask }),
+    setRecordTtl: (ttl) => changeRecord(world, { datastore, action: 'UPSERT', host: undefined, ttl, ask }),
     deleteRecord: () => changeRecord(world, { datastore, action: 'DELETE', host: undefined, ask }),
     deleteEpochRecord: async () => {
       const dns = subjectIn(world, datastore)?.dns;
@@ -145,12 +146,13 @@ interface RecordChange {
   /** Undefined means the host that the DNS record currently points to. */
   readonly host: string | undefined;
   readonly epoch?: string | undefined;
+  readonly ttl?: number;
   readonly ask: (service: Service, operation: string, where: { region: string; input: unknown }) => Promise<unknown>;
 }
 
 const changeRecord = async (
   world: SimulatedWorld,
-  { datastore, action, host, epoch, ask }: RecordChange,
+  { datastore, action, host, epoch, ttl, ask }: RecordChange,
 ): Promise<void> => {
   const dns = subjectIn(world, datastore)?.dns;
   if (dns === undefined || dns === 'none') throw new Error(`${datastore} has no record`);
@@ -161,7 +163,7 @@ const changeRecord = async (
       ? [{ Name: names.epochRecord(dns.record), Type: 'TXT', ResourceRecords: [{ Value: `"${epoch}"` }] }]
       : []),
   ];
-  const Changes = sets.map((set) => ({ Action: action, ResourceRecordSet: { ...set, TTL: dns.ttl } }));
+  const Changes = sets.map((set) => ({ Action: action, ResourceRecordSet: { ...set, TTL: ttl ?? dns.ttl } }));
   const input = { HostedZoneId: dns.zone, ChangeBatch: { Changes } };
   await ask(world.services.route53, 'ChangeResourceRecordSets', { region: 'us-east-1', input });
 };
