@@ -25,7 +25,7 @@ export type NodeSeries = readonly (readonly DataPoint[])[];
 /** Reads an ElastiCache metric. A serverless cache has one series for all its nodes, and does not report roles. */
 export const nodeMetrics: Adapter<(name: NodeMetric, query: NodeQuery) => Promise<NodeSeries>> = (runtime) => {
   const client = createClientCache(runtime, (options) => new CloudWatchClient(options));
-  return async (name, { id, nodes, from, to }) => {
+  return async (name, { region = runtime.settings.region, id, nodes, from, to }) => {
     if (nodes.length === 0 && name === 'IsMaster') return [[]];
     const metrics =
       nodes.length === 0 ? [buildServerlessMetric(name, id)] : nodes.map((node) => buildNodeMetric(name, node));
@@ -33,7 +33,7 @@ export const nodeMetrics: Adapter<(name: NodeMetric, query: NodeQuery) => Promis
       Id: `node${index}`,
       MetricStat: { Metric, Period: 60, Stat: statistics[name] },
     }));
-    const points = await readMetricData(client(runtime.settings.region), { queries, from, to });
+    const points = await readMetricData(client(region), { queries, from, to });
     return queries.map(({ Id }) => points.get(Id) ?? []);
   };
 };

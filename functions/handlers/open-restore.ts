@@ -8,6 +8,7 @@ import { records } from '../aws/records.ts';
 import { restores } from '../aws/restores.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
+import { writeHistory } from '../aws/write-metrics.ts';
 import { getBackedUpCache } from '../backups/cache-entry.ts';
 import { getPreviousPasswordFindings } from '../backups/checks/findings.ts';
 import { withFindings } from '../backups/io/dry-run.ts';
@@ -87,6 +88,7 @@ export const openRestore =
     const wasPasswordRejected = getPreviousPasswordFindings(observation.lastFindings).length > 0;
     const notes = listNotes(
       next === 'create' && !request.test && wasPasswordRejected && { code: 'StalePassword', region },
+      situation.active?.hasClientWrites && !request.existing && { code: 'ClientWrites', id: situation.active.id },
       clients?.timeout && { code: 'TimedOut', timeout: clients.timeout, ...(request.test && { isTest: true }) },
       ...planNotes,
       requiresRestoreTest && request.test && backup && { code: 'Export', text: describeExport(backup.manifest) },
@@ -163,6 +165,7 @@ export const openRestoreStep = step(
     restores,
     secrets,
     topology,
+    writeHistory,
   },
   openRestore,
 );

@@ -9,7 +9,7 @@ import { away, saying, told } from './with-gdf.ts';
 
 const move = `gdf move --region ${away} --writers-stopped`;
 const fresh = `gdf restore catalog --fresh --region ${away}`;
-const changes = { service: 'route53', operation: 'ChangeResourceRecordSets' };
+const changes = { service: 'route53', operation: 'ChangeResourceRecordSets' } as const;
 
 const withCache = (story: (stage: Stage, gdf: Gdf['run']) => Promise<void>): Promise<void> =>
   told('cache', async (stage, gdf) => {
@@ -74,7 +74,7 @@ test.each([move, fresh])('after %s, writers may not start until the record has b
 test.each([
   { service: 'route53', operation: 'GetChange' },
   { service: 'dynamodb', operation: 'GetItem' },
-])('if gdf cannot call $operation after the cutover, it allows a minute for the propagation', (call) =>
+] as const)('if gdf cannot call $operation after the cutover, it allows a minute for the propagation', (call) =>
   withCache(async (stage, gdf) => {
     stage.flag.stallChanges(59_000);
     const propagatedAt = timeOfPropagation(stage);

@@ -79,8 +79,9 @@ test('after a restore, gdf advises no deletion while something writes to the old
     lockOut(stage);
     await keepWriting(stage, 8);
     const plan = await gdf(`gdf restore --all --region ${away} --dry-run`);
-    expect(plan.text).toMatch(/passed; still receiving writes.*Still receiving writes: catalog\./s);
-    expect(await gdf(`gdf restore catalog --region ${away}`)).toMatchObject({ status: 0 });
+    expect(plan.text).toMatch(/skipped: it would not move any clients.*still writing/s);
+    expect(await gdf(`gdf restore catalog --region ${away}`)).toMatchObject({ status: 1 });
+    expect(await gdf(`gdf restore catalog --region ${away} --existing --accept`)).toMatchObject({ status: 0 });
     await keepWriting(stage, 6);
     expect((await gdf('gdf status')).text).toMatch(
       /still writing.* on catalog-use1: .*do not delete it yet.*if they can reach/s,

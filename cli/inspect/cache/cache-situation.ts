@@ -37,7 +37,12 @@ export const toSituation = (cacheState: CacheState): Situation => {
     ...{ config, name, cache, sourceDatastore, run, stopped, isUnproven, blockedCompanions, now },
     active:
       parameter &&
-      toActiveCluster(cache, parameter, { condition, refusal, hasStrandedClients: !isCacheWritable(cacheState) }),
+      toActiveCluster(cache, parameter, {
+        condition,
+        refusal,
+        hasStrandedClients: !isCacheWritable(cacheState),
+        hasClientWrites: cacheState.recentWrites?.holdsCutover,
+      }),
     clusters: regions.flatMap((region) => listClusterFacts(cacheState, region)),
     published: new Map(regions.map(({ region, published }) => [region, published])),
     regions: regions.map(({ region, backups, journal }) => ({

@@ -1,24 +1,26 @@
 import { parameters } from '../../../functions/aws/parameters.ts';
 import { singleAttemptTopology } from '../../../functions/aws/topology.ts';
 import { writeHistory } from '../../../functions/aws/write-metrics.ts';
+import { hasNetworkPath, ownWritesPerMinute } from '../../../functions/backups/advice/client-writes.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
+import { readOutageWrites } from '../../../functions/backups/io/client-writes.ts';
 import { readOldCluster } from '../../../functions/backups/io/old-clusters.ts';
 import { isOldCluster } from '../../../functions/backups/old-clusters/writes.ts';
 import type { OldCluster } from '../../../functions/backups/situation/old-cluster.ts';
 import { isInactive } from '../../../functions/backups/situation/slots.ts';
+import { isPartialOutage } from '../../../functions/backups/watch/severity.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
 import { getAdapter } from '../../aws/shared.ts';
-import { readRecentWrites, type WritesNote } from '../status/recent-writes.ts';
+import { describeRecentWrites, isStillWriting, type WritesNote } from '../status/recent-writes.ts';
 import { findCacheOutage } from './cache-clients.ts';
 import { findClusterView, findCurrentCluster } from './cache-clusters.ts';
 import { toSituation } from './cache-situation.ts';
 import { describeOngoingWrites } from './old-clusters.ts';
 import type { CacheState } from './read-cache.ts';
 
-/** A test write is a SET and a DEL. Each Region sends up to two a minute, and each run sends another. */
-export const ownWritesPerMinute = 12;
+export { ownWritesPerMinute };
 
 /** Adds the writes that the health checks cannot see. Never rejects. */
 export const withRecentWrites = async (session: Session, cacheState: CacheState): Promise<CacheState> => {
@@ -45,9 +47,26 @@ const readWritesDuringOutage = async (
   const { cause, since, downSince = since, timeout } = outage;
   // A cluster that returns errors is known to have its data.
   if (cause?.refusal || !findClusterView(cacheState, current)) return undefined;
-  const hasNetworkPath = Object.values(cacheState.cache.network).some(({ reachesOthers }) => reachesOthers);
-  const cluster = { ...current, since: downSince, timeout, hasNetworkPath, ownWritesPerMinute };
-  return readRecentWrites(session, cluster);
+  const { region } = current;
+  const cluster = {
+    ...current,
+    since: downSince,
+    timeout,
+    hasNetworkPath: hasNetworkPath(cacheState.cache),
+    ownWritesPerMinute,
+  };
+  const ports = {
+    clock: session.world(region).clock,
+    topology: getAdapter(session, singleAttemptTopology, region),
+    writeHistory: getAdapter(session, writeHistory, region),
+  };
+  const points = await session.withTimeout(
+    region,
+    attempt(() => readOutageWrites(ports, cluster)),
+    () => false,
+  );
+  const note = describeRecentWrites(cluster, valueOrUndefined(points) ?? []);
+  return note && { ...note, holdsCutover: isStillWriting(note) && timeout !== undefined && !isPartialOutage(outage) };
 };
 
 /** A Region that has not copied the parameter yet still checks its own cluster, and the verdict says so. */

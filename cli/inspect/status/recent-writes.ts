@@ -1,8 +1,8 @@
 import type { DataPoint } from '../../../functions/aws/metric-data.ts';
 import { singleAttemptTopology } from '../../../functions/aws/topology.ts';
 import { writeMetrics } from '../../../functions/aws/write-metrics.ts';
+import { exceedsOwnWrites, type HealthChecks } from '../../../functions/backups/advice/client-writes.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
-import type { CacheTimeout } from '../../../functions/contract/touch.ts';
 import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatTime, minuteMs } from '../../../functions/shared/time.ts';
 import { pluralise } from '../../../report/format.ts';
@@ -13,22 +13,18 @@ import type { Line } from '../../output/text.ts';
 
 /**
  * Shows whether a cluster still receives writes while its health checks fail. This never changes a verdict or stops a
- * command, because one writer on an old connection keeps the metric positive.
+ * failover, because one writer on an old connection keeps the metric positive.
  */
 
-export interface FailingCluster extends Cluster {
+export interface FailingCluster extends Cluster, HealthChecks {
   /** The time of the first failed check. */
   readonly since: string;
-  /** The most write commands that the health checks can send to one shard in a minute. */
-  readonly ownWritesPerMinute: number;
-  /** Another Region's checks may reach the cluster even if its own cannot. */
-  readonly hasNetworkPath: boolean;
-  /** If the checks time out, the operator needs an answer even if there were no writes. */
-  readonly timeout: CacheTimeout | undefined;
 }
 
 export interface WritesNote extends Note {
   readonly text: string;
+  /** For a backed-up cache: a cutover needs `--accept` because of these writes. */
+  readonly holdsCutover?: boolean;
 }
 
 const windowMs = 5 * minuteMs;
@@ -50,16 +46,14 @@ export const readRecentWrites = async (session: Session, cluster: FailingCluster
 const roundUpToMinute = (ms: number): number => Math.ceil(ms / minuteMs) * minuteMs;
 
 /** Takes one point for each primary node and minute. Pure. */
-export const describeRecentWrites = (
-  { id, ownWritesPerMinute, hasNetworkPath, timeout }: FailingCluster,
-  points: readonly DataPoint[],
-): WritesNote | undefined => {
+export const describeRecentWrites = (cluster: FailingCluster, points: readonly DataPoint[]): WritesNote | undefined => {
+  const { id, timeout } = cluster;
+  // If the checks time out, the operator needs an answer even if there were no writes.
   if (points.length === 0) return timeout && { severity: 'warning', text: noData };
-  const maxOwnWrites = timeout === 'connect' && !hasNetworkPath ? 0 : ownWritesPerMinute;
   const total = points.reduce((sum, { value }) => sum + value, 0);
   const start = Math.min(...points.map(({ at }) => at.getTime()));
   const count = `CloudWatch has counted ${pluralise(total, 'write command')} on ${id} since ${formatTime(start)} (SetTypeCmds)`;
-  if (points.some(({ value }) => value > maxOwnWrites))
+  if (exceedsOwnWrites(points, cluster))
     return {
       severity: 'loss',
       code: 'StillWriting',

@@ -62,7 +62,7 @@ export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): st
   const label = `${caches}${empty ? ' without data' : ''}`;
   const loss = empty ? 'All of their keys will be lost.' : 'Writes since the backup will be lost.';
   const changes: Readonly<Record<BatchMode, string>> = {
-    restore: `gdf ${verb} restore ${label} and move each cache's clients when its new cluster is ready, unless the old cluster responds to a health check. ${loss}`,
+    restore: `gdf ${verb} restore ${label} and move each cache's clients when its new cluster is ready, unless the old cluster responds to a health check or receives writes. ${loss}`,
     keepClients: `gdf ${verb} restore ${label} without moving any clients.`,
     existing: `gdf ${verb} move the clients of ${caches} to the clusters above, with their current data.`,
     test: `gdf ${verb} test a restore of ${caches}. Clients are not affected. The test clusters are deleted afterwards.`,

@@ -16,7 +16,7 @@ export const describeRestoreChange = (dryRun: RestoreReport, sourceDatastore: st
   if (wouldCutOver({ ...dryRun, sourceDatastore }))
     return asked.keepClients
       ? `${restore} Its clients already point to ${id}, so they will use it.`
-      : `${restore} Its clients will be moved there, unless their current cluster responds to a health check.`;
+      : `${restore} Its clients will be moved there, unless their current cluster responds to a health check or receives writes.`;
   // The real run checks the clients' cluster again.
   const exception = asked.keepClients || isIsolated ? '' : ', unless their cluster fails first';
   return `${id} will be created in ${region}${asked.empty ? ' without data' : ''}. Clients stay until you move them${exception}.`;

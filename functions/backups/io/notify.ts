@@ -20,6 +20,7 @@ import { updateClusterRecord } from '../../state/io/cluster-record.ts';
 import { getFirstCluster } from '../../state/published-cluster.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
 import type { CallResult } from '../../views.ts';
+import { findTimeoutOfAllShards } from '../advice/client-writes.ts';
 import { toClusterInUse } from '../advice/condition.ts';
 import type { LocalCache } from '../cache-entry.ts';
 import { toClusterId } from '../clusters.ts';
@@ -33,6 +34,7 @@ import { getExpectedLossKey } from '../watch/expected-loss.ts';
 import { isClientRegionUnreachable, type ObservedCacheOutage } from '../watch/observed-outage.ts';
 import { buildCacheDownPage, buildCacheRecoveredPage } from '../watch/outage-pages.ts';
 import { isDeadInOtherRegion, mayHaveBeenPaged, type OutagePlan, planOutage } from '../watch/plan-outage.ts';
+import { readHasClientWrites } from './client-writes.ts';
 import { countSourceAndTargetKeys } from './count-keys.ts';
 import { checkForFinishedRestore } from './finished-restore.ts';
 import type { OutageMemory } from './outage-memory.ts';
@@ -148,7 +150,9 @@ const pageOutage = async (
   const read = async (): Promise<Situation> => {
     const { condition, refusal } = toClusterInUse(inUse.region, availability);
     const hasStaleClients = facts.hasUnconfirmed || hasStaleDnsClients(availability.dns);
-    const active = { ...toClusterId(inUse), condition, refusal, movedAt };
+    const outage = { timeout: findTimeoutOfAllShards(availability), since: to?.downSince };
+    const hasClientWrites = await readHasClientWrites(ports, { cache: facts.cache, cluster: inUse, ...outage });
+    const active = { ...toClusterId(inUse), condition, refusal, movedAt, hasClientWrites };
     const situation = await readSituation(ports, { ...facts, active, hasStaleClients });
     return page?.topic === 'over' ? situation : withKeyCounts(ports, situation, localRegion);
   };

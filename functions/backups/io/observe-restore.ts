@@ -32,6 +32,7 @@ import { buildSituation, getSlot } from '../situation/situation.ts';
 import type { ClusterFacts, Slot } from '../situation/slots.ts';
 import { isCutoverTarget, markUnreported } from '../situation/slots.ts';
 import type { CachedParameters } from '../watch/observation.ts';
+import { type ClientWritePorts, readHasClientWrites } from './client-writes.ts';
 import { countKeys, countSourceAndTargetKeys } from './count-keys.ts';
 import { readBackups } from './read-backups.ts';
 import type { ClientStatus } from './read-clients.ts';
@@ -57,7 +58,8 @@ export type RestorePorts = Pick<
   | 'restores'
   | 'secrets'
   | 'topology'
->;
+> &
+  ClientWritePorts;
 
 export interface RestoreObservation {
   readonly subject: BackedUpEntry;
@@ -108,12 +110,24 @@ export const observeRestore = async (
       arn !== getOwnerExecutionArn(execution.id) && Date.parse(startedAt) < Date.parse(execution.startedAt),
   );
   const check = valueOrUndefined(lastCheck);
+  const downSince = clients?.inUse.condition === 'served' ? undefined : incident?.outage?.downSince;
+  const { active, ...clientFacts } = toClientFacts(cacheEntry, location, clusters);
+  const hasClientWrites =
+    active &&
+    !request.test &&
+    (await readHasClientWrites(ports, {
+      cache,
+      cluster: active,
+      timeout: clients?.timeoutOfAllShards,
+      since: downSince,
+    }));
   const facts: SituationFacts = {
     config: settings.config,
     name,
     cache,
     sourceDatastore: cacheEntry.kind === 'copy' ? cacheEntry.datastore : undefined,
-    ...toClientFacts(cacheEntry, location, clusters),
+    ...clientFacts,
+    active: active && { ...active, hasClientWrites },
     regions: [{ region, backups: { value: storedBackups }, findings: { value: listPersistentBlockers(check) } }],
     run,
     isUnproven,
@@ -144,7 +158,7 @@ export const observeRestore = async (
     clients,
     tests,
     lastFindings: check?.findings ?? [],
-    downSince: clients?.inUse.condition === 'served' ? undefined : incident?.outage?.downSince,
+    downSince,
   };
 };
 

@@ -3,6 +3,7 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { ClusterInUse } from '../../contract/restore.ts';
 import type { Ports } from '../../ports.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
+import { findTimeoutOfAllShards } from '../advice/client-writes.ts';
 import { toClusterInUse } from '../advice/condition.ts';
 import { getIdIfAmbiguous } from '../clusters.ts';
 import type { SuspectParameter } from '../parameter/trust.ts';
@@ -23,6 +24,8 @@ export interface ClientStatus {
   readonly isAlone: boolean;
   readonly dns: CacheAvailability['dns'];
   readonly timeout: CacheAvailability['timeout'];
+  /** The same, unless a shard has responded. */
+  readonly timeoutOfAllShards: CacheAvailability['timeout'];
 }
 
 /** Locates the clients for a restore. Changes nothing apart from a test write. */
@@ -47,6 +50,7 @@ export const readClients = async (
     isAlone: isUnreachable && parameter?.primaryRegion === localRegion,
     dns: isReplaced ? undefined : availability?.dns,
     timeout: isReplaced ? undefined : availability?.timeout,
+    timeoutOfAllShards: isReplaced || !availability ? undefined : findTimeoutOfAllShards(availability),
     inUse: findClusterInUse({
       remoteRegion: otherRegion,
       isUnreachable,

@@ -128,7 +128,7 @@ export const evaluateOldCluster = (
 };
 
 /** Returns the minute of the first data point after a gap that spans `time`. It may count commands from before the gap. */
-const findLateReport = (reportedMinutes: readonly number[], time: number): number | undefined => {
+export const findLateReport = (reportedMinutes: readonly number[], time: number): number | undefined => {
   const earlier = reportedMinutes.filter((at) => at < time);
   const hasGap = earlier.length > 0 && Math.max(...earlier) + minuteMs < time;
   return hasGap ? Math.min(...reportedMinutes.filter((at) => at >= time)) : undefined;

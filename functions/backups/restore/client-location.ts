@@ -4,6 +4,7 @@ import type { CachePublishResult, ClusterInUse, StartedRestore } from '../../con
 import { isEndpointOf } from '../../shared/host.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
 import type { CallResult, MemberView } from '../../views.ts';
+import { describeClientWrites } from '../advice/client-writes.ts';
 import { isClusterDown, stillHasData } from '../advice/condition.ts';
 import { formatClusterLocation, isSiblingInUse } from '../clusters.ts';
 import type { SuspectParameter } from '../parameter/trust.ts';
@@ -67,14 +68,20 @@ export const findClusterInUse = ({
       };
 };
 
-type Run = Pick<StartedRestore, 'region' | 'replicationGroupId' | 'inUse' | 'servedBy' | 'keepClients' | 'isIsolated'>;
+type Run = Pick<
+  StartedRestore,
+  'region' | 'replicationGroupId' | 'inUse' | 'servedBy' | 'keepClients' | 'isIsolated'
+> & {
+  /** CloudWatch showed the application's writes to the clients' cluster when the run began. */
+  readonly hadClientWrites?: boolean;
+};
 
 /** Returns the reason that a restore leaves clients on their current cluster, or undefined if it moves them. */
 export const findReasonToSkipCutover = (
   run: Run,
-  current: ClusterInUse,
+  current: ClusterInUse & { readonly hasClientWrites?: boolean | undefined },
 ): Pick<CachePublishResult, 'held' | 'isDown' | 'isIsolated' | 'refusal'> | undefined => {
-  const { region, condition, detail } = current;
+  const { region, condition, detail, hasClientWrites = false } = current;
   if (region === run.region && !isSiblingInUse({ region, id: run.replicationGroupId }, current)) return undefined;
   const otherLocation = formatClusterLocation(current);
   if (run.isIsolated)
@@ -87,7 +94,7 @@ export const findReasonToSkipCutover = (
   if (run.keepClients)
     return {
       held: `the request keeps them ${current.id ? 'on' : 'in'} ${otherLocation}`,
-      isDown: condition === 'dead',
+      isDown: condition === 'dead' && !hasClientWrites,
     };
   if (condition === 'served') return { held: current.id ? `${otherLocation} is accepting writes` : detail };
   if (condition === 'refusing') return { held: detail, isDown: true, refusal: current.refusal };
@@ -96,10 +103,28 @@ export const findReasonToSkipCutover = (
   // have just begun.
   if (run.servedBy === region)
     return { held: `${detail}, but ${otherLocation} accepted writes when the run began`, isDown: true };
-  return run.inUse?.region === region && stillHasData(run.inUse.condition)
-    ? { held: `${detail}, but ${otherLocation} responded when the run began`, isDown: true }
+  const isSameRegion = run.inUse?.region === region;
+  if (isSameRegion && stillHasData(run.inUse?.condition))
+    return { held: `${detail}, but ${otherLocation} responded when the run began`, isDown: true };
+  const cluster = current.id ?? `the cluster in ${region}`;
+  if (hasClientWrites)
+    return { held: `the health checks time out, but ${describeClientWrites(cluster)}`, isDown: false };
+  return isSameRegion && run.hadClientWrites
+    ? { held: `${detail}, but ${cluster} was receiving writes when the run began`, isDown: true }
     : undefined;
 };
+
+/**
+ * Whether a run has left clients on a cluster that only they can reach. A Region on 0.9.0 rejects any new member of the
+ * step's output, so this is derived from `isDown`, which is absent if a test write succeeded.
+ */
+export const isHeldByClientWrites = (
+  published: CachePublishResult | undefined,
+  { inUse, keepClients, hadClientWrites }: Pick<Run, 'inUse' | 'keepClients' | 'hadClientWrites'>,
+): boolean =>
+  published?.isDown === false &&
+  !published.isIsolated &&
+  (keepClients ? hadClientWrites === true : inUse !== undefined && !stillHasData(inUse.condition));
 
 /**
  * Whether the parameter points to an earlier cluster with the same ID as the restored one. A standalone node and the

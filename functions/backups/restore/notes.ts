@@ -8,6 +8,7 @@ import { CacheTimeout } from '../../contract/touch.ts';
 import { toSentence, withFullStop } from '../../shared/sentence.ts';
 import { parseStoredAdvice, recogniseStoredNote } from '../../shared/stored-advice.ts';
 import { formatDateTime, formatDuration, formatTime } from '../../shared/time.ts';
+import { describeClientWrites } from '../advice/client-writes.ts';
 import { formatKeyBound } from '../advice/expiry.ts';
 import { formatDrainedQueueHints } from '../advice/messages.ts';
 import { formatRestoreFinding } from '../checks/findings.ts';
@@ -68,6 +69,10 @@ export const listReportNotes = ({
 /** Returns where the run's test write timed out. */
 export const findReportedTimeout = ({ codedNotes = [] }: Pick<RestoreReport, 'codedNotes'>): CacheTimeout | undefined =>
   CacheTimeout.safeParse(codedNotes.find(({ code }) => code === 'TimedOut')?.timeout).data;
+
+/** Whether the application was writing to a cluster that the run's first test write could not reach. */
+export const reportsClientWrites = ({ codedNotes = [] }: Pick<RestoreReport, 'codedNotes'>): boolean =>
+  codedNotes.some(({ code }) => code === 'ClientWrites');
 
 /** Returns the node to snapshot in the group that blocks a rollback. Undefined in cluster mode. */
 export const findSnapshotNode = ({ codedNotes = [] }: Pick<RestoreReport, 'codedNotes'>): string | undefined =>
@@ -275,6 +280,11 @@ const wordings = {
     { timeout: CacheTimeout, isTest: flag.optional() },
     ({ isTest }) =>
       `The ${isTest ? 'active' : 'old'} cluster may still have all its data, because it only failed to respond.`,
+  ),
+  ClientWrites: define(
+    { severity: 'loss', summary: 'A cutover needs --accept while the old cluster is receiving writes.' },
+    { id: text },
+    ({ id }) => `${describeClientWrites(id)}, so a cutover needs --accept ("accept": true).`,
   ),
   OtherRun: define(
     { severity: 'warning' },

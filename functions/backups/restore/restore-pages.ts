@@ -31,8 +31,9 @@ import { shortTtlHint } from '../checks/restore-test-status.ts';
 import { formatClusterLocation } from '../clusters.ts';
 import { listFollowUpCommands, listFollowUpRequests, listOldClusterDryRuns } from '../situation/follow-up.ts';
 import { buildRollbackAdvice } from '../situation/rollback-advice.ts';
+import { isHeldByClientWrites } from './client-location.ts';
 import { findCreateRemedy } from './create-errors.ts';
-import { findReportedTimeout, listReportNotes } from './notes.ts';
+import { findReportedTimeout, listReportNotes, reportsClientWrites } from './notes.ts';
 import type { RestoreResult } from './restore-result.ts';
 import {
   isAwaitingRequestedCutover,
@@ -104,6 +105,11 @@ export const buildRestoreResultPage = (
     sourceDatastore,
     configured,
     isDown,
+    hasClientWrites: isHeldByClientWrites(published, {
+      ...report,
+      ...asked,
+      hadClientWrites: reportsClientWrites(report),
+    }),
     errorCode: published?.refusal,
     alternatives,
   };
@@ -337,6 +343,8 @@ const getNextAction = (result: RestoreResult): Advice | undefined => {
   if (result.errorCode !== undefined) return describeWriteErrorRemedy(result.errorCode, result);
   if (result.isIsolated)
     return `${result.isDown ? 'If your application is still failing, connect it' : 'To use this cluster, connect your application'} to the isolated network, and then move the clients.`;
+  if (result.hasClientWrites)
+    return 'If your application works, find out what blocks the health checks. Move the clients only if it does not.';
   if (result.isDown) return 'Check whether clients can write. If they cannot, move them to the restored cluster.';
   if (result.sourceDatastore)
     return 'Copy the data that you need from the restored cluster. To load a whole backup into the datastore, see the runbook.';

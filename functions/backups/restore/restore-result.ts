@@ -5,6 +5,7 @@ import type { CaughtError } from '../../contract/run-state.ts';
 import { isBlocking } from '../../problems/problem.ts';
 import { isSiblingInUse } from '../clusters.ts';
 import { findReasonToSkipCutover } from './client-location.ts';
+import { reportsClientWrites } from './notes.ts';
 
 /** What the result of a restore or its dry run means. */
 
@@ -20,6 +21,8 @@ export interface RestoreResult extends RestoreReport {
   readonly configured?: BackedUpCache | undefined;
   /** The run ended without moving clients, and there was no evidence that they could write. */
   readonly isDown: boolean;
+  /** The run ended without moving clients, whose cluster receives their writes although its health checks time out. */
+  readonly hasClientWrites?: boolean;
   /** The error code that the clients' cluster returned at that time, if it still has its data. */
   readonly errorCode: string | undefined;
   /** The other restores that could end the outage, as of the start of the run. */
@@ -37,7 +40,7 @@ export const isBlockedOnlyByFindings = ({
 export const wouldCutOver = (result: RestoreReport & Pick<RestoreResult, 'sourceDatastore'>): boolean => {
   const { inUse, servedBy, sourceDatastore, asked } = result;
   return inUse
-    ? !findReasonToSkipCutover({ ...result, ...asked }, inUse)
+    ? !findReasonToSkipCutover({ ...result, ...asked, hadClientWrites: reportsClientWrites(result) }, inUse)
     : servedBy === undefined && sourceDatastore === undefined;
 };
 

@@ -90,9 +90,12 @@ export const isAboutId = (obstacle: Obstacle): obstacle is ObstacleOf<IdCode> =>
 
 /** What `--accept` overrides. */
 export interface Risk {
-  readonly code: 'Isolated' | 'Empty' | 'Data';
+  readonly code: 'Isolated' | 'Empty' | 'Data' | 'ClientWrites';
   readonly detail: string;
 }
+
+/** Whether an operator should read the cutover's dry run before they accept a risk. */
+export const needsDryRun = ({ code }: Risk): boolean => code === 'Data' || code === 'ClientWrites';
 
 export interface Verdict {
   /** In the order in which a run reports them. */

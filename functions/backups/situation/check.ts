@@ -2,6 +2,7 @@ import { describeIsolation } from '../../contract/isolation.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Region } from '../../contract/region.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
+import { describeClientWrites } from '../advice/client-writes.ts';
 import { chooseBackup } from '../choose-backup.ts';
 import { isSameCluster, isUsableStatus } from '../clusters.ts';
 import { countPersistentKeys } from '../contents.ts';
@@ -201,10 +202,13 @@ const checkCutover = (situation: Situation, slot: Slot): PartialVerdict => {
 const listCutoverRisks = (situation: Situation, slot: Slot): readonly Risk[] => {
   const { isEmpty, comparison } = compareForCutover(situation, slot);
   const dataRisk = comparison && describeCutoverRisk(comparison);
+  const { active } = situation;
   const risks: readonly (Risk | false)[] = [
     entersIsolation(situation, slot.region) && { code: 'Isolated', detail: describeIsolation(slot.region) },
     isEmpty && !slot.isActive && { code: 'Empty', detail: `${slot.id} was created without data` },
     !isEmpty && dataRisk !== undefined && { code: 'Data', detail: dataRisk },
+    active?.hasClientWrites === true &&
+      !slot.isActive && { code: 'ClientWrites', detail: describeClientWrites(active.id) },
   ];
   return risks.filter((risk) => risk !== false);
 };

@@ -100,7 +100,7 @@ export const listFollowUpRequests = (result: RestoreResult): readonly PageReques
     : [];
 };
 
-/** The cutover to the cluster that the report describes. Without `accept`, an empty one would stop it. */
+/** The cutover to the cluster that the report describes. Without `accept`, an empty one or clients' writes would stop it. */
 const cutOver = ({
   cache: name,
   configured,
@@ -108,11 +108,12 @@ const cutOver = ({
   replicationGroupId: id,
   asked,
   isIsolated,
+  hasClientWrites,
 }: RestoreResult): RunRequest =>
   toCutoverRequest(
     { name, cache: configured ?? { replicationGroups: {} } },
     { region, id },
-    { accept: asked?.empty && !isIsolated },
+    { accept: (asked?.empty && !isIsolated) || hasClientWrites },
   );
 
 const repeat = (result: RestoreResult, changes: Partial<RestoreRequest> = {}): RunRequest => {

@@ -8,6 +8,7 @@ import { gdfRestoreCommand } from '../../paging/pages/cluster-commands.ts';
 import { gdfCommand, toGdfCommand } from '../../paging/pages/gdf-command.ts';
 import { withFullStop } from '../../shared/sentence.ts';
 import { parseStoredAdvice } from '../../shared/stored-advice.ts';
+import { describeClientWrites } from '../advice/client-writes.ts';
 import { describeWriteErrorRemedy } from '../advice/messages.ts';
 import { formatRestoreFinding } from '../checks/findings.ts';
 import { getSiblingCluster, isSameCluster } from '../clusters.ts';
@@ -66,7 +67,11 @@ export const adviseOnOutage = (situation: Situation): OutageAdvice => {
     action: lead.action,
     hint: otherRegion.hint,
     summary: lead.summary,
-    facts: [...parts.flatMap(({ facts = [] }) => facts), ...describeUnchecked(route)],
+    facts: [
+      ...describeHeldCutover(situation, route),
+      ...parts.flatMap(({ facts = [] }) => facts),
+      ...describeUnchecked(route),
+    ],
     offers: parts.flatMap(({ offers = [] }) => offers),
   };
 };
@@ -91,6 +96,12 @@ export const adviseOnDeletion = (situation: Situation, { id, region }: Cluster):
 /** The wait for a deleted cluster is part of choosing its backup. */
 export const getLeadStep = ({ steps }: Route): Action =>
   (steps[0].kind === 'awaitCluster' && steps[1]?.kind === 'chooseBackup' && steps[1]) || steps[0];
+
+/** A cutover's own advice lists this among its risks. */
+const describeHeldCutover = ({ active }: Situation, { target }: Route): readonly string[] =>
+  active?.hasClientWrites && target.kind !== 'cutOver'
+    ? [`${describeClientWrites(active.id)}, so a restore would create its cluster but not move the clients.`]
+    : [];
 
 const describeUnchecked = (route: Route): readonly string[] => {
   const facts = route.unchecked.filter((fact) => fact !== 'contents').map((fact) => factNames[fact]);

@@ -6,6 +6,7 @@ import type { RestoreRequest } from '../../contract/restore.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { isSameCluster, toClusterId } from '../clusters.ts';
 import type { Action, Cutover, Obstacle, ObstacleOf, Operation, Restore, Verdict } from './actions.ts';
+import { needsDryRun } from './actions.ts';
 import { check, compareForCutover } from './check.ts';
 import {
   chooseMoveTarget,
@@ -200,7 +201,7 @@ const arrangeSteps = (situation: Situation, { target, verdict, prerequisites }: 
 };
 
 const listCutoverSteps = (cutover: Cutover, { risks, unchecked }: Verdict): readonly Action[] => {
-  if (unchecked.length > 0 || risks.some(({ code }) => code === 'Data')) return [{ kind: 'preview', of: cutover }];
+  if (unchecked.length > 0 || risks.some(needsDryRun)) return [{ kind: 'preview', of: cutover }];
   const connection = risks.some(({ code }) => code === 'Isolated')
     ? [{ kind: 'connect', cluster: cutover.to } as const]
     : [];
@@ -237,7 +238,9 @@ const getOwnCost = (situation: Situation, target: Operation, { risks, unchecked 
   if (target.kind === 'cutOver') {
     if (isCurrent(situation, slot) && !risks.some(({ code }) => code === 'Data')) return location;
     // A cluster that nobody has counted may have the best data, so it is checked before it is replaced.
-    const isRisky = risks.some(({ code }) => code !== 'Isolated') && !(slot.contents && unchecked.includes('contents'));
+    const isRisky =
+      risks.some(({ code }) => code === 'Empty' || code === 'Data') &&
+      !(slot.contents && unchecked.includes('contents'));
     return location + (isRisky || isOutdated(situation, slot) ? 30 : 3);
   }
   const isDefault = isSameCluster(chooseSlot(situation, region, target), slot);

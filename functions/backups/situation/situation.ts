@@ -64,6 +64,8 @@ export interface ActiveCluster extends Cluster, Pick<ClusterInUse, 'condition' |
   readonly isAssumed?: boolean | undefined;
   /** It accepts writes, but some clients may be unable to reach it. */
   readonly hasStrandedClients?: boolean | undefined;
+  /** Its health checks time out, but CloudWatch counts the application's writes. */
+  readonly hasClientWrites?: boolean | undefined;
 }
 
 export interface RegionFacts {
@@ -166,7 +168,7 @@ export const hasNoBackups = (situation: Situation): boolean =>
 export const toActiveCluster = (
   cache: BackedUpCache,
   parameter: PublishedEndpoint,
-  state: Pick<ActiveCluster, 'condition' | 'refusal' | 'hasStrandedClients'>,
+  state: Pick<ActiveCluster, 'condition' | 'refusal' | 'hasStrandedClients' | 'hasClientWrites'>,
 ): ActiveCluster => ({
   ...getPublishedCluster(cache, parameter),
   movedAt: parameter.promotedAt,

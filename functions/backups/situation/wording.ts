@@ -14,6 +14,7 @@ import { describeUnreportedSpare, getIdSetting } from '../clusters.ts';
 import { formatKeyCount, formatLastKeyCount } from '../restore/compare-clusters.ts';
 import { describeOrigin } from '../restore/empty.ts';
 import type { Action, Fact, Obstacle, ObstacleOf } from './actions.ts';
+import { needsDryRun } from './actions.ts';
 import { check } from './check.ts';
 import type { WaitingCluster } from './choose-slot.ts';
 import { asDryRun, toCutoverCommand, toTestCommand } from './commands.ts';
@@ -111,7 +112,7 @@ export const offerCutover = (situation: Situation, slot: Slot): Advice => {
   const loss = isEmpty
     ? 'all their keys'
     : `their writes since ${slot.state === 'left' ? 'they left it' : 'the backup'}`;
-  if (unchecked.includes('contents') || codes.includes('Data'))
+  if (unchecked.includes('contents') || risks.some(needsDryRun))
     return advice`To check a cutover, in which clients would lose ${loss}: ${toCutoverCommand(situation, slot, { dryRun: true })}`;
   const condition = isIsolated ? `, once your application can reach the isolated network ${acceptCaveat}` : '';
   return advice`To move the clients and lose ${loss}${condition}: ${toCutoverCommand(situation, slot, { accept: isIsolated || isEmpty })}`;

@@ -64,6 +64,10 @@ export const findUnreportedSeverity = ({ worst, since, told: pagesSent }: Outage
 /** Whether the recovery Region's record is of an unreachable Region. So is a stored record without `worst`. */
 export const isRegionOutage = ({ worst }: Outage): boolean => !worst || worst.gravity === severities.regionUnreachable;
 
+/** Whether a shard has kept accepting test writes. */
+export const isPartialOutage = ({ worst }: Outage): boolean =>
+  worst?.gravity === severities.someShardsTimeOut || worst?.gravity === severities.someShardsDown;
+
 const escalations: Readonly<Record<number, string>> = {
   [severities.allShardsTimeOut]: 'all connections time out',
   [severities.someShardsDown]: 'a shard is down',

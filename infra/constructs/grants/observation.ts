@@ -7,7 +7,7 @@ import { variables } from '../../../functions/contract/settings.ts';
 import { getWatchedRegion } from '../../../functions/contract/stopped-checks.ts';
 import { codeVersion } from '../files.ts';
 import type { RegionContext } from '../region-context.ts';
-import { createArnBuilder, listLocalDatastores, listPeerRegions } from '../region-context.ts';
+import { createArnBuilder, listLocalCaches, listLocalDatastores, listPeerRegions } from '../region-context.ts';
 import { combineGrants, grant } from './grant.ts';
 
 /** Permissions for CloudWatch and for invoking the witness and `Reconcile`. */
@@ -26,12 +26,13 @@ export const observationGrants = (context: RegionContext) => {
       because:
         'DescribeAlarms omits composite alarms unless granted on *. GetMetricData has no resource-level permissions.',
     });
-  const readMetrics = (sid: string) =>
+  const cacheRegions = listLocalCaches(context).flatMap(([, cache]) => Object.keys(cache.replicationGroups));
+  const readMetrics = (sid: string, regions: string | readonly string[] = context.region) =>
     grant({
       sid,
       actions: ['cloudwatch:GetMetricData'],
       resources: ['*'],
-      conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
+      conditions: { StringEquals: { 'aws:RequestedRegion': regions } },
       because: 'GetMetricData has no resource-level permissions.',
     });
 
@@ -41,8 +42,8 @@ export const observationGrants = (context: RegionContext) => {
     readAlarms: readAlarms('ReadAlarms', [context.region, ...clientRegions]),
     /** Read the replication lag if a cache's offset is unknown. Game days also use this to count ignored alarms. */
     readReplicationLag: readMetrics('ReadReplicationLag'),
-    /** Detect writes to a cluster that a restore has replaced. */
-    readWriteCounts: readMetrics('ReadWriteCounts'),
+    /** Detect writes to a cluster that a restore has replaced, or would replace. */
+    readWriteCounts: readMetrics('ReadWriteCounts', [...new Set([context.region, ...cacheRegions])]),
     /** Force the two alarms that `primary-down` depends on during a game day. */
     forceAlarms: grant({
       sid: 'ForceAlarms',

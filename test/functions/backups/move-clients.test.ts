@@ -67,7 +67,7 @@ const publish = (
     ports as never,
     { config: { ...config, backups }, region: away } as never,
   )({
-    state: { restore: { cache: 'catalog', ...restore } },
+    state: { restore: { cache: 'catalog', execution: {}, ...restore } },
   } as never);
 
 test('a Region that cannot read the parameter does not fail clients back', async () => {

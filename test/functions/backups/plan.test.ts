@@ -115,7 +115,7 @@ test('a route ends with its target, or with a dry run that no other dry run need
     // With every fact at hand, a dry run remains only where the operator must see a risk, or a prerequisite comes first.
     for (const { steps, obstacles, risks } of plan(situation, 'endOutage'))
       if (steps[0].kind === 'preview' && !getSlot(situation, steps[0].of.to).isActive)
-        expect([obstacles, risks.map(({ code }) => code)]).toEqual([[], expect.arrayContaining(['Data'])]);
+        expect([obstacles, risks.some(({ code }) => ['Data', 'ClientWrites'].includes(code))]).toEqual([[], true]);
   }));
 
 const listWorking = (situation: Situation): readonly Operation[] =>

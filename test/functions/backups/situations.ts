@@ -69,13 +69,14 @@ export const situationFacts: fc.Arbitrary<SituationFacts> = fc
     activeIndex: fc.nat(3),
     activeKind: mostly('leftImported', 'free', 'deleting', 'creating', 'failed', 'unreadable'),
     condition: mostly('dead', 'unseen', 'unseen', 'refusing', 'served'),
+    hasClientWrites: mostly(false, false, true),
     isIsolated: mostly(false, true),
     isUnproven: mostly(false, true),
     hasStaleClients: mostly(false, false, true),
     run: mostly('none', 'none', 'running', 'stopped'),
     asked: fc.constantFrom({}, { existing: true }, { empty: true }, { backup: older.backup }),
   })
-  .map(({ places, activeIndex, activeKind, condition, isIsolated, run, asked, ...flags }) => {
+  .map(({ places, activeIndex, activeKind, condition, hasClientWrites, isIsolated, run, asked, ...flags }) => {
     const regions = [home, away].map((region, index) => ({ region, ...(places[index] as (typeof places)[0]) }));
     const restore = regions
       .filter((each) => each.restore !== 'none' || each.region === away)
@@ -99,6 +100,7 @@ export const situationFacts: fc.Arbitrary<SituationFacts> = fc
         ...active,
         condition,
         movedAt: ago(30 * 3_600_000),
+        hasClientWrites: condition === 'dead' && hasClientWrites,
         ...(condition === 'refusing' && { refusal: 'OOM' }),
       },
       regions: regions.map(({ region, parameter, backups, hasFindings }) => ({
