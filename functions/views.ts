@@ -46,8 +46,8 @@ export interface MemberView {
   /** `nodes`: the number of nodes in the shard, including its primary. */
   readonly shards: readonly { readonly id: string; readonly status: string; readonly nodes?: number }[];
   /**
-   * The creation time of a serverless cache. It is the only way to distinguish the cache from an earlier one with the
-   * same name.
+   * The cluster's creation time. It is the only way to distinguish a serverless cache from an earlier one with the same
+   * name.
    */
   readonly createdAt?: string;
   /** Whether Multi-AZ is enabled. */

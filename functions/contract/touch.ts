@@ -49,6 +49,11 @@ export const TouchRequest = z.strictObject({
   control: z.strictObject({ host: z.string(), port: z.number().int() }).optional(),
   /** Names to resolve from inside this network, where private hosted zones apply. */
   resolve: z.array(z.string()).optional(),
+  /**
+   * An old cluster of a cache under `backups`, whose clients' connections are closed. Never sent to another Region, which
+   * may run 0.9.0.
+   */
+  disconnect: z.strictObject({ target: Target }).optional(),
 });
 export type TouchRequest = z.infer<typeof TouchRequest>;
 
@@ -170,6 +175,8 @@ export const TouchResponse = z.strictObject({
     .optional(),
   control: z.strictObject({ reach: Reachability }).optional(),
   names: z.array(DnsLookup).optional(),
+  /** `detail` is the reason why a node has not closed its connections. */
+  disconnect: z.strictObject({ closed: z.number(), detail: z.string().optional() }).optional(),
   /** The same as in `RegionInfo`. Only present in the response to a request with an empty list of names. */
   datesMoves: z.boolean().optional(),
   /** Only present in the response to the request from `buildSparesRequest`. */

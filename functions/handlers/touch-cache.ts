@@ -1,14 +1,16 @@
-import { listSpareClusters } from '../contract/backup-clusters.ts';
+import { listCacheClusters, listSpareClusters, type WithClusters } from '../contract/backup-clusters.ts';
 import { getKindTraits } from '../contract/kinds.ts';
 import type { Settings } from '../contract/settings.ts';
-import { buildSparesRequest, TouchRequest, type TouchResponse } from '../contract/touch.ts';
+import { buildSparesRequest, type Target, TouchRequest, type TouchResponse } from '../contract/touch.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
+import { closeClients } from '../redis/close-clients.ts';
 import { withPartTimeout } from '../redis/connections.ts';
 import type { ConnectionContext } from '../redis/on-every-shard.ts';
 import { cacheNetwork } from '../redis/real-network.ts';
 import { probeLocalCache, probeRemoteCache, resolveName } from '../redis/touch-cache.ts';
+import { isEndpointOf } from '../shared/host.ts';
 import { classifyCacheFailure } from '../shared/redis-errors.ts';
 
 /**
@@ -19,11 +21,11 @@ import { classifyCacheFailure } from '../shared/redis-errors.ts';
 export const touchCache =
   (context: ConnectionContext, { region, config }: Settings) =>
   async (request: TouchRequest, { requestId }: Invocation): Promise<TouchResponse> => {
-    const { local, remote, control, resolve } = request;
+    const { local, remote, control, resolve, disconnect } = request;
     const now = context.clock.now;
     // This kind of cache has the heartbeat only for its backups. No caller may mistake it for data.
     const { requiresRestoreTest: omitsHeartbeat } = getKindTraits({ ...config.backups?.[request.datastore] });
-    const [localResult, remoteResult, controlResult, names] = await Promise.all([
+    const [localResult, remoteResult, controlResult, names, disconnectResult] = await Promise.all([
       local &&
         probeLocalCache(context, {
           target: local.target,
@@ -32,6 +34,7 @@ export const touchCache =
       remote && probeRemoteCache(context, { target: remote.target, token: `${region}:${requestId}:remote` }),
       control && checkControlTarget(context, control),
       resolve && Promise.all(resolve.map((name) => resolveName(context, name))),
+      disconnect && disconnectCache(context, { cache: config.backups?.[request.datastore], ...disconnect }),
     ]);
     const [, sparesCache] =
       Object.entries({ ...config.backups }).find(
@@ -45,10 +48,20 @@ export const touchCache =
       ...(remoteResult && { remote: { ...remoteResult, ...omittedMembers } }),
       ...(controlResult && { control: controlResult }),
       ...(names && { names }),
+      ...(disconnectResult && { disconnect: disconnectResult }),
       ...(resolve?.length === 0 && { datesMoves: true }),
       ...(sparesCache && { spares: [...listSpareClusters(sparesCache)] }),
     };
   };
+
+/** Many functions may invoke this one, so it cannot be made to disconnect the clients of a datastore or of another cache. */
+const disconnectCache = async (
+  context: ConnectionContext,
+  { cache, target }: { readonly cache: WithClusters | undefined; readonly target: Target },
+): Promise<NonNullable<TouchResponse['disconnect']>> =>
+  cache && listCacheClusters(cache).some(({ id }) => isEndpointOf(id, target.host))
+    ? closeClients(context, target)
+    : { closed: 0, detail: `${target.host} is not a cluster of a cache under backups` };
 
 const checkControlTarget = async (
   context: ConnectionContext,

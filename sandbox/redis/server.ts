@@ -109,7 +109,7 @@ const restrictedClusterCommands = [
 ].map((name) => `cluster|${name}`);
 
 /** The additional commands that a serverless cache rejects, limited to those that applications are likely to send. */
-const restrictedServerlessCommands = ['keys', 'wait', 'memory', 'client|list', 'client|pause'];
+const restrictedServerlessCommands = ['keys', 'wait', 'memory', 'client|kill', 'client|list', 'client|pause'];
 
 const listRestrictedCommands = ({
   cluster,

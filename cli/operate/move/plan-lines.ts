@@ -1,3 +1,4 @@
+import { closesConnections, disconnectionNotice } from '../../../functions/backups/old-clusters/disconnect.ts';
 import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { toCleanupCommand } from '../../../functions/backups/situation/commands.ts';
 import { getSlot } from '../../../functions/backups/situation/situation.ts';
@@ -148,5 +149,9 @@ export const describeMove = ({ region, writersStopped }: MoveRequest, rows: read
   const loss = writersStopped
     ? 'Your writers must have exited, including any tasks that are draining, and must stay stopped until the move has finished.'
     : `Writes to ${backedUp} from the backup until the restart will be lost.`;
-  return `gdf will move ${pluralise(rows.filter(isPlanned).length, 'cache')} to ${region}. ${backedUp === '' ? 'Writes will pause during each switchover.' : loss} Keep gdf running, because it starts each step.`;
+  const isDisconnecting = rows.some(
+    ({ move }) => move && closesConnections(move.cache, { from: move.from.region, to: region }),
+  );
+  const disconnection = isDisconnecting ? ` ${disconnectionNotice}` : '';
+  return `gdf will move ${pluralise(rows.filter(isPlanned).length, 'cache')} to ${region}. ${backedUp === '' ? 'Writes will pause during each switchover.' : loss}${disconnection} Keep gdf running, because it starts each step.`;
 };

@@ -1,3 +1,4 @@
+import { disconnectionNotice } from '../../../functions/backups/old-clusters/disconnect.ts';
 import { gdf } from '../../../functions/contract/advice.ts';
 import { hasServices } from '../../../functions/contract/ecs-services.ts';
 import { manualCheck } from '../../../functions/paging/lead/headline.ts';
@@ -77,9 +78,13 @@ export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): st
   const mode = getBatchMode(batch);
   const written = getRowNames(planned.filter(({ isStillWritten }) => isStillWritten));
   const writesWarning = written.length > 0 ? ` Still receiving writes: ${written.join(', ')}.` : '';
+  const isDisconnecting = planned.some(
+    (row) => row.closesConnections && (mode === 'existing' || (mode === 'restore' && !row.isIsolated)),
+  );
+  const disconnection = isDisconnecting ? ` ${disconnectionNotice}` : '';
   const risks = planned.flatMap(({ acceptedRisks = [] }) => acceptedRisks);
   const waiver = mode === 'existing' && batch.request.accept ? ` ${describeAccept(risks)}` : '';
-  return `${(isolated.length > 0 && isolatedChanges[mode]) || changes[mode]}${waiver}${writesWarning}${describeProblems(rows)}`;
+  return `${(isolated.length > 0 && isolatedChanges[mode]) || changes[mode]}${disconnection}${waiver}${writesWarning}${describeProblems(rows)}`;
 };
 
 const describeProblems = (rows: readonly BatchRow[]): string =>

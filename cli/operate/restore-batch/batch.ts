@@ -48,6 +48,8 @@ export interface BatchRow {
   readonly isEmpty?: boolean | undefined;
   /** The target cluster is in an isolated network, and clients are outside it. */
   readonly isIsolated?: boolean | undefined;
+  /** A cutover would be followed by closing the old cluster's connections. */
+  readonly closesConnections?: boolean;
   /** What `--accept` overrode in the dry run. */
   readonly acceptedRisks?: readonly string[];
   /** CloudWatch shows writes to the cluster that fails its health checks. */

@@ -17,6 +17,7 @@ import type { Step } from '../../runs/follow-run.ts';
 import { type FinishedRun, runWorkflow, watchRun, withoutStepOutput } from '../../runs/run-workflow.ts';
 import { startRun } from '../../runs/start-run.ts';
 import { assertBackupCanBeProven, waitForLatestBackup } from '../backup/wait-for-backup.ts';
+import { wouldCloseConnections } from '../restore/confirmation.ts';
 import { applyCrossCheck, findClusterMissedByRun } from '../restore/cross-check.ts';
 import { requiresAction, restoreWorkflow } from '../restore/restore-cache.ts';
 import { chooseRestoreRegion } from '../restore/restore-region.ts';
@@ -56,6 +57,7 @@ export const planRestore = async (session: Session, batch: Batch, candidate: Can
     ok: true,
     summary: 'passed',
     acceptedRisks: listAcceptedRisks(report),
+    closesConnections: wouldCloseConnections(report, state.cache),
     run: (progress) => startRestore(session, { batch, state, report }, progress),
   };
 };

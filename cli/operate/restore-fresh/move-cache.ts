@@ -1,4 +1,5 @@
 import { getSiblingCluster, toClusterId } from '../../../functions/backups/clusters.ts';
+import { closesConnections, disconnectionNotice } from '../../../functions/backups/old-clusters/disconnect.ts';
 import { chooseMoveTarget } from '../../../functions/backups/situation/choose-slot.ts';
 import { toDnsWaitCommand } from '../../../functions/backups/situation/commands.ts';
 import { describeSettingsToAdd } from '../../../functions/backups/situation/wording.ts';
@@ -95,7 +96,7 @@ export const resolveSourceAndTarget = (
 };
 
 const dryRunThenMove = async (move: MoveContext, { dryRun, yes }: RunOptions): Promise<MoveResult> => {
-  const { name, to } = move;
+  const { name, cache, from, to } = move;
   if (!dryRun) terminal.printMessage('Starting with a dry run:');
   const plan = await dryRunMove(move);
   if (plan.outcome !== 'planned') return plan;
@@ -105,6 +106,7 @@ const dryRunThenMove = async (move: MoveContext, { dryRun, yes }: RunOptions): P
   terminal.printMessage(
     '',
     ...facts.map((fact) => formatAsInPage(move.session, fact)),
+    ...(closesConnections(cache, { from: from.region, to: to.region }) ? [disconnectionNotice] : []),
     'Keep gdf running until the move finishes, because gdf starts each step.',
   );
   if (!yes)

@@ -92,7 +92,9 @@ export const restoreCache = async (options: RunOptions, cacheName: string | unde
   const workflow = withCrossCheck(overridableRestoreWorkflow, observation);
   const change = (output: unknown): string => {
     const report = parseLenient(RestoreReport, output);
-    return report ? describeRestoreChange(report, sourceDatastore) : `A restore of ${name} will start in ${region}.`;
+    return report
+      ? describeRestoreChange(report, { configured: cache, sourceDatastore })
+      : `A restore of ${name} will start in ${region}.`;
   };
   const shorten = (dryRun: FinishedRun): BriefOutput | undefined =>
     !sourceDatastore && needsSecondCommand(dryRun.output) ? buildBriefOutput(workflow, dryRun) : undefined;

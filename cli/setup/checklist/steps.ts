@@ -70,7 +70,7 @@ const listFirewallActions = ({ config, flags, awsFlags }: Context): readonly Act
 };
 
 const accessString =
-  'on ~failover:* +get +strlen +set +del +ping +info +role +dbsize +cluster|slots +readonly +client|pause +client|unpause +multi +exec +discard';
+  'on ~failover:* +get +strlen +set +del +ping +info +role +dbsize +cluster|slots +readonly +client|pause +client|unpause +multi +exec +discard +client|kill';
 
 const listCacheUserActions = ({ config }: Context): readonly Action[] => {
   const caches = listConfiguredCaches(config).flatMap(([name, { access }]) => (access.auth === 'none' ? [] : name));

@@ -94,6 +94,7 @@ const toMemberView = (group: ReplicationGroup): MemberView => {
       status: requireField(shard.Status, "a shard's status"),
       ...(shard.NodeGroupMembers && { nodes: shard.NodeGroupMembers.length }),
     })),
+    ...(group.ReplicationGroupCreateTime && { createdAt: group.ReplicationGroupCreateTime.toISOString() }),
     ...(group.MultiAZ && { isMultiAz: group.MultiAZ === 'enabled' }),
     ...(group.TransitEncryptionMode === 'preferred' && { isTlsOptional: true }),
     ...(group.AuthTokenEnabled && { hasAuthToken: true }),

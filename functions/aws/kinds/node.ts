@@ -46,6 +46,7 @@ export const readNodeMember = async (client: ElastiCacheClient, id: string): Pro
     ...(Address && { primary: Address, reader: Address }),
     port: requireField(Port, 'a port'),
     shards: [{ id: '0001', status, nodes: 1 }],
+    ...(node.CacheClusterCreateTime && { createdAt: node.CacheClusterCreateTime.toISOString() }),
     ...(node.AuthTokenEnabled && { hasAuthToken: true }),
     nodes: [id],
   };

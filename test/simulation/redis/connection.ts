@@ -39,7 +39,8 @@ export class Connection implements CacheConnection, Attached {
     this.node = node;
     this.#sendOut = sendOut;
     this.#around = around;
-    this.#session = { from, authenticated: node.cluster.password === undefined, transaction: undefined };
+    const closeOthers = (): number => this.#closeOthers();
+    this.#session = { from, authenticated: node.cluster.password === undefined, transaction: undefined, closeOthers };
     this.#there = new TcpStream({ from, to: node.cluster.region, traffic }, around);
     this.#back = new TcpStream({ from: node.cluster.region, to: from, traffic }, around);
     node.connections.add(this);
@@ -120,6 +121,12 @@ export class Connection implements CacheConnection, Attached {
    */
   processEnded(): void {
     this.#back.deliver(() => this.#end());
+  }
+
+  #closeOthers(): number {
+    const others = [...this.node.connections].filter((other) => other !== this && other instanceof Connection);
+    for (const other of others as Connection[]) other.#lose(connectionClosed());
+    return others.length;
   }
 
   /** Closes the connection: for the node at once, and for the client when the reason arrives. */

@@ -144,6 +144,20 @@ export const testContract = (open: () => Promise<ContractStage>): void => {
     expect(await changes()).toBe('1');
   });
 
+  test('CLIENT KILL TYPE closes the connections of other clients, but neither its own nor those of replicas', async () => {
+    await begin();
+    const bystander = await stage.done(
+      stage.networkFrom(east.region).open(nodeOf(eastHost, stage.port), targetOf(eastHost, stage.port)),
+    );
+    await using(stage, eastHost, async (node) => {
+      expect([await node.call('CLIENT', 'KILL', 'TYPE', 'pubsub'), await bystander.call('PING')]).toEqual([0, 'PONG']);
+      expect(await node.call('CLIENT', 'KILL', 'TYPE', 'normal')).toBeGreaterThanOrEqual(1);
+      expect(Object(await node.call('ROLE'))[2]).toHaveLength(2);
+    });
+    expect(await stage.done(outcomeOf(bystander.call('PING')))).not.toBe('PONG');
+    bystander.close();
+  });
+
   test('a paused replica applies pings, stops at the next write, and catches up when it is released', async () => {
     await begin();
     const position = async (host: string) => Number((await place(host)).offset?.position);

@@ -13,6 +13,8 @@ export interface Session {
   transaction: Transaction | undefined;
   /** The place of the client, for the history. */
   readonly from: string;
+  /** Closes the node's other connections, and returns their number. */
+  readonly closeOthers: () => number;
 }
 
 interface Asked extends Question {
@@ -36,6 +38,7 @@ const executeOne = (node: Node, asked: Asked, around: Surroundings): unknown => 
   const name = asked.name.toUpperCase();
   if (node.refusal !== undefined) throw replyError(node.refusal);
   if (name === 'AUTH') return authenticate(node, asked);
+  if (name === 'CLIENT' && asked.args[0]?.toUpperCase() === 'KILL') return killClients(node, asked, around);
   const now = around.clock.now();
   const { command, called, args } = find(asked.name, asked.args);
   const note = command.write ? noteOf(node, { called, args, session: asked.session }, around) : undefined;
@@ -82,6 +85,7 @@ const refuse = (node: Node, { command, called, args, session }: Found & { sessio
   const isForbidden =
     (ailments.has('no-permission') && isWrite) ||
     ((ailments.has('no-pause') || cluster.spec.kind === 'serverless') && called === 'client') ||
+    ((ailments.has('no-kill') || cluster.spec.kind === 'serverless') && called === 'client|kill') ||
     (ailments.has('no-info') && ['info', 'role'].includes(called));
   if (isForbidden) throw replyError(noPermission(called));
   if (cluster.cluster && command.keys) redirect(node, command.keys === 'all' ? args : args.slice(0, 1));
@@ -105,6 +109,23 @@ const redirect = (node: Node, args: readonly string[]): void => {
   if (node.ailments.has('no-slots')) throw replyError(refusals.noSlot);
   const { leader } = node.cluster.shardOf(slot);
   if (leader !== node) throw replyError(moved(slot, { host: addressOf(leader), port: node.cluster.port }));
+};
+
+/** `CLIENT KILL TYPE normal | pubsub`. The model has no subscribers, and a replica is not among a node's connections. */
+const killClients = (node: Node, { args, session }: Asked, around: Surroundings): number => {
+  refuse(node, { ...find('CLIENT', args), called: 'client|kill', session });
+  const [, filter, type, ...others] = args.map((word) => word.toLowerCase());
+  if (filter !== 'type' || (type !== 'normal' && type !== 'pubsub') || others.length > 0)
+    throw replyError(refusals.syntax);
+  if (type === 'pubsub') return 0;
+  const { region, id } = node.cluster;
+  around.history.append({
+    kind: 'effect',
+    region,
+    name: 'redis:ClientsKilled',
+    detail: { cluster: id, node: node.id },
+  });
+  return session.closeOthers();
 };
 
 const authenticate = (node: Node, { args, session }: Asked): 'OK' => {

@@ -103,6 +103,7 @@ export type NodeCondition =
   | 'no-slots'
   | 'no-permission'
   | 'no-pause'
+  | 'no-kill'
   | 'no-info'
   | 'old-engine'
   | 'max-clients'

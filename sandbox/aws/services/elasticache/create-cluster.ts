@@ -28,7 +28,13 @@ export const createReplicationGroup =
     requireParameter(input.ReplicationGroupDescription, 'ReplicationGroupDescription');
     rejectIfCreationDeferred(context);
     if (findGroup(state, call.region, id)) throw elasticacheErrors.clusterExists(id);
-    const cluster = { ...parseCreateRequest(input), ...parseTagsAndLogs(context, input), id, region: call.region };
+    const cluster = {
+      ...parseCreateRequest(input),
+      ...parseTagsAndLogs(context, input),
+      id,
+      region: call.region,
+      createdAt: context.clock.now(),
+    };
     rejectUnusableResources(context, input);
     const contents = (input.SnapshotArns ?? []).map((arn) => readSeedFile(context, arn, call));
     if (context.behaviour.soldOut.includes(cluster.nodeType ?? ''))

@@ -31,6 +31,7 @@ export const toReplicationGroup = (state: AccountState, cluster: ClusterSpec): R
   const status = getGroupStatus(state, cluster);
   return {
     ReplicationGroupId: cluster.id,
+    ReplicationGroupCreateTime: new Date(cluster.createdAt ?? Date.UTC(2026, 0)),
     Description: cluster.description ?? ' ',
     GlobalReplicationGroupInfo: membership
       ? { GlobalReplicationGroupId: membership.view.id, GlobalReplicationGroupMemberRole: membership.member.role }

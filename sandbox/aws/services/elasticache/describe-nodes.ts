@@ -56,6 +56,7 @@ export const toCacheClusters = (state: AccountState, cluster: ClusterSpec, showE
     CacheClusterId: id,
     ...(cluster.kind === undefined && { ReplicationGroupId: cluster.id }),
     CacheClusterStatus: status,
+    CacheClusterCreateTime: new Date(cluster.createdAt ?? Date.UTC(2026, 0)),
     CacheNodeType: cluster.nodeType ?? 'cache.r7g.large',
     Engine: cluster.engine ?? 'valkey',
     EngineVersion: cluster.engineVersion ?? '8.0.1',

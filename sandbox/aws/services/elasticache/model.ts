@@ -43,7 +43,7 @@ export interface ModelContext {
 export interface ClusterSpec extends ClusterNaming {
   readonly port?: number;
   readonly description?: string;
-  /** The creation time of a serverless cache that was created through the API, in Unix milliseconds. */
+  /** The creation time of a cluster that was created through the API, in Unix milliseconds. */
   readonly createdAt?: number;
   readonly engine?: string;
   readonly engineVersion?: string;
