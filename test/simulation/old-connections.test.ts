@@ -46,18 +46,19 @@ test("connections stay open until the change has propagated and the record's own
     expect(listClosed(stage)).toEqual([original]);
   }));
 
-test.each<[string, string, (site: { region: string; id: string }, stage: Stage) => () => void]>([
-  ['the new cluster is down', spare, (site, { caches }) => (caches.pause(site), () => caches.resume(site))],
-  ['the old cluster is unreachable', original, (site, { caches }) => (caches.pause(site), () => caches.resume(site))],
-  [
-    'the attempt cannot be recorded',
-    original,
-    (_, { faults }) => faults.add({ service: 'dynamodb' }, { kind: '500-before' }),
-  ],
-])('connections are not closed while %s, but afterwards', (_, id, begin) =>
+const freeze = (id: string) => ({ caches }: Stage) => {
+  caches.pause({ region: home, id });
+  return () => caches.resume({ region: home, id });
+};
+
+test.each<[string, (stage: Stage) => () => void]>([
+  ['the new cluster is down', freeze(spare)],
+  ['the old cluster is unreachable', freeze(original)],
+  ['the attempt cannot be recorded', ({ faults }) => faults.add({ service: 'dynamodb' }, { kind: '500-before' })],
+])('connections are not closed while %s, but afterwards', (_, begin) =>
   withSpare('spares', async (stage, gdf) => {
     await gdf(cutOverTo(spare));
-    const end = begin({ region: home, id }, stage);
+    const end = begin(stage);
     await stage.advance(5 * minuteMs);
     expect(listClosed(stage)).toEqual([]);
     end();
