@@ -31,7 +31,7 @@ const withLockout = (shape: Shape, story: (lockout: Lockout) => Promise<void>): 
     for (const region of [home, away]) stage.network.mend(region, home, 'cache');
   });
 
-test.each<Shape>(['spares', 'sharded-backups', 'serverless', 'lone-node'])(
+test.each<Shape>(['spares', 'sharded-spares', 'serverless', 'lone-node'])(
   '%s: a restore does not leave a cache that receives writes until they are accepted, and all advice says so',
   (shape) =>
     withLockout(shape, async ({ stage, gdf }) => {

@@ -26,7 +26,7 @@ test.each<Shape>(['spares', 'lone-node'])('%s: each cutover announces and closes
   withSpare(shape, async (stage, gdf) => {
     await stage.advance(3 * minuteMs);
     expect(listClosed(stage)).toEqual([]);
-    expect((await gdf(cutOverTo(spare))).text).toMatch(notice);
+    expect((await gdf(cutOverTo(spare), { typed: 'catalog' })).text).toMatch(notice);
     await stage.advance(10 * minuteMs);
     expect(listClosed(stage)).toEqual([original]);
     await gdf(cutOverTo(original));
@@ -46,10 +46,12 @@ test("connections stay open until the change has propagated and the record's own
     expect(listClosed(stage)).toEqual([original]);
   }));
 
-const freeze = (id: string) => ({ caches }: Stage) => {
-  caches.pause({ region: home, id });
-  return () => caches.resume({ region: home, id });
-};
+const freeze =
+  (id: string) =>
+  ({ caches }: Stage) => {
+    caches.pause({ region: home, id });
+    return () => caches.resume({ region: home, id });
+  };
 
 test.each<[string, (stage: Stage) => () => void]>([
   ['the new cluster is down', freeze(spare)],
@@ -88,10 +90,10 @@ test('a cluster that clients return to during the pass keeps its connections', (
 
 test('a cache user without CLIENT KILL causes neither a page nor a second attempt', () =>
   withSpare('spares', async (stage, gdf) => {
-    const allow = stage.caches.nemesis.ail({ region: home, id: original }, 'no-kill');
+    stage.caches.nemesis.ail({ region: home, id: original }, 'no-kill');
     await gdf(cutOverTo(spare));
     await stage.advance(4 * minuteMs);
-    allow();
+    stage.caches.nemesis.cure({ region: home, id: original }, 'no-kill');
     await stage.advance(4 * minuteMs);
     expect(listClosed(stage)).toEqual([]);
     expect(JSON.stringify(stage.see.pages())).not.toMatch(/NOPERM/);
@@ -101,12 +103,12 @@ test.each<[Shape, boolean]>([
   ['cache-both-ways', true],
   // No path is declared, so a pool would lose the only cluster that it can reach.
   ['cache', false],
-])('%s: a move to the other Region closes the old connections: %s', (shape, closes) =>
+])('%s: a move to the other Region closes the old connections on all three shards: %s', (shape, closes) =>
   told(shape, async (stage, gdf) => {
     shortenDelays(stage);
     await backUpAll(stage, gdf);
     expect(notice.test((await gdf(`gdf move --region ${away} --keep-writing`)).text)).toBe(closes);
     await stage.advance(5 * minuteMs);
-    expect(listClosed(stage)).toEqual(closes ? [original] : []);
+    expect(listClosed(stage)).toEqual(closes ? [original, original, original] : []);
   }),
 );
