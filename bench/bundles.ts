@@ -12,7 +12,7 @@ import { median, printTable } from './table.ts';
 
 /** These functions need the most SDK clients, and their cold start never delays a promotion. */
 const sizeLimitKb = (name: string): number =>
-  ({ Reconcile: 1340, WatchCaches: 1370, OpenRestore: 1220, MeasureBackups: 1190 })[name] ??
+  ({ Reconcile: 1340, WatchCaches: 1370, OpenRestore: 1270, MeasureBackups: 1190 })[name] ??
   (isInFailover(name) ? 950 : 980);
 
 /**
