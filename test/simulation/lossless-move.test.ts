@@ -113,7 +113,10 @@ test.each([false, true])('one write after the cutover is reported, also if gdf w
     if (isKilled) await gdf(stopped, { kill: once(stage, hasMoved, 500) });
     const lossy = await gdf(stopped);
     expect(lossy).toMatchObject(
-      saying(1, /catalog-use1 received writes after .*\(1 SET\).*Do not start your writers/s),
+      saying(
+        1,
+        /catalog-use1 received writes after .*\(1 SET\).*gdf load catalog --backup catalog-old.*Do not start your writers/s,
+      ),
     );
     expect(await gdf(offered(lossy, 'To finish afterwards'))).toMatchObject(saying(0, /start your writers\.$/));
   }),
@@ -149,6 +152,14 @@ test('gdf restore --fresh does not cut over after one write, and offers the cuto
     const held = await gdf(fresh);
     expect([held, inUse(stage)]).toMatchObject([saying(1, /did not move the clients.*\(1 SET\)/), home]);
     expect([(await gdf(offered(held, 'To move anyway'))).status, inUse(stage)]).toEqual([0, away]);
+  }));
+
+test('gdf restore --fresh counts once more after DNS has changed, and offers to load what it finds', () =>
+  told('spares', async (stage, gdf) => {
+    shortenDelays(stage);
+    await backUpAll(stage, gdf);
+    once(stage, () => inUse(stage) === away, 20_000).addEventListener('abort', () => write(stage, 'late'));
+    expect(await gdf(fresh)).toMatchObject(saying(1, /\(1 SET\).*gdf load catalog --backup catalog-old/s));
   }));
 
 /* Without INFO, the writes cannot be counted. */

@@ -20,8 +20,6 @@ import { toSituation } from './cache-situation.ts';
 import { describeOngoingWrites } from './old-clusters.ts';
 import type { CacheState } from './read-cache.ts';
 
-export { ownWritesPerMinute };
-
 /** Adds the writes that the health checks cannot see. Never rejects. */
 export const withRecentWrites = async (session: Session, cacheState: CacheState): Promise<CacheState> => {
   const current = findCurrentCluster(cacheState);

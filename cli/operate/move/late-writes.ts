@@ -1,6 +1,5 @@
 import type { Advice } from '../../../functions/contract/advice.ts';
-import { describeLastCount } from '../restore-fresh/lossless.ts';
-import { countLateWrites } from '../restore-fresh/steps.ts';
+import { countLateWrites } from '../restore-fresh/last-count.ts';
 import type { GroupMove, MoveRow } from './move-row.ts';
 import { rebuildMoveCommand } from './request.ts';
 import { readIsWrittenSince } from './writers.ts';
@@ -11,17 +10,14 @@ import { readIsWrittenSince } from './writers.ts';
  */
 export const checkForLateWrites = async (groupMove: GroupMove, row: MoveRow): Promise<MoveRow> => {
   const { move, earlierMove } = row;
-  const counted = move?.isCounted ? move : earlierMove;
+  const counted = move?.isCounted ? move : earlierMove && { ...earlierMove, session: groupMove.session };
   if (!groupMove.request.writersStopped) return row;
   if (!counted) return checkCloudWatch(groupMove, row);
-  const writes = await countLateWrites({ ...counted, session: groupMove.session });
-  if (writes?.outcome === 'written') return toLossyRow(groupMove, row, describeLastCount(counted, writes));
+  const { outcome, facts } = await countLateWrites(counted);
+  if (outcome === 'written') return toLossyRow(groupMove, row, facts);
   // An earlier move may not have been counted, or may be days old.
-  if (writes?.outcome === 'none' || !move) return row;
-  return {
-    ...toLossyRow(groupMove, row, describeLastCount(counted, writes)),
-    summary: 'moved, but not checked afterwards',
-  };
+  if (outcome === 'none' || !move) return row;
+  return { ...toLossyRow(groupMove, row, facts), summary: 'moved, but not checked afterwards' };
 };
 
 /** CloudWatch is a minute or two behind, so the check before the cutover misses the latest writes. */
@@ -30,11 +26,9 @@ const checkCloudWatch = async (groupMove: GroupMove, row: MoveRow): Promise<Move
   if (!move || !copy) return row;
   const isWritten = await readIsWrittenSince(groupMove.session, move.from, copy.dataFrom);
   if (isWritten)
-    return toLossyRow(
-      groupMove,
-      row,
+    return toLossyRow(groupMove, row, [
       `CloudWatch shows writes to ${move.from.id} after its backup. They are not in ${move.to.id}.`,
-    );
+    ]);
   const note =
     isWritten === undefined
       ? 'gdf could not check that the writers had stopped, because it got no SetTypeCmds data from CloudWatch since the backup.'
@@ -42,10 +36,10 @@ const checkCloudWatch = async (groupMove: GroupMove, row: MoveRow): Promise<Move
   return { ...row, notes: [note, ...notes] };
 };
 
-const toLossyRow = ({ request }: GroupMove, row: MoveRow, loss: Advice): MoveRow => ({
+const toLossyRow = ({ request }: GroupMove, row: MoveRow, facts: readonly Advice[]): MoveRow => ({
   ...row,
   ok: false,
   summary: 'moved, but writes were left behind',
-  notes: [loss, ...(row.notes ?? [])],
+  notes: [...facts, ...(row.notes ?? [])],
   suggestions: [...(row.suggestions ?? []), ['To finish afterwards', rebuildMoveCommand(request)]],
 });

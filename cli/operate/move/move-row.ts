@@ -32,7 +32,7 @@ export interface MoveRow
   /** Set for a backed-up cache that is going to move. */
   readonly move?: MoveContext;
   /** Set for a backed-up cache that is already there, and has a cluster that clients do not use. */
-  readonly earlierMove?: Pick<MoveContext, 'name' | 'state' | 'from' | 'to'> | undefined;
+  readonly earlierMove?: Pick<MoveContext, 'name' | 'state' | 'to'> | undefined;
   /** The backup in its new cluster, once that cluster has been requested. */
   readonly copy?: FreshBackup;
   /** The latest dry run or run of the cutover to that cluster, once the cluster is ready. */

@@ -113,8 +113,9 @@ const findRowWithoutRun = (cacheState: CacheState, region: Region): MoveRow | un
       : toBlockedRow(identity, `No restore is configured in ${region}: ${describeSettingsToAdd(name, cache)}.`, []);
   if (run) return toBlockedRow(identity, `A restore is in progress in ${run.region}.`);
   if (findCacheOutage(cacheState)) return toBlockedRow(identity, 'It is not accepting writes.');
-  const [to, from] = [findCurrentCluster(cacheState), toSituation(cacheState).slots.find(isInactive)];
-  const earlierMove = from && to && { name, state: cacheState, from, to };
+  const to = findCurrentCluster(cacheState);
+  const earlierMove =
+    to && toSituation(cacheState).slots.some(isInactive) ? { name, state: cacheState, to } : undefined;
   // The command that moved the cache may have been interrupted before it named the host.
   const parameter = findActiveParameter(cacheState.regions);
   const notes =

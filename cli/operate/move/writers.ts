@@ -1,13 +1,13 @@
 import type { DataPoint } from '../../../functions/aws/metric-data.ts';
 import { singleAttemptTopology } from '../../../functions/aws/topology.ts';
 import { possibleWriteMetrics } from '../../../functions/aws/write-metrics.ts';
+import { ownWritesPerMinute } from '../../../functions/backups/advice/client-writes.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { pause } from '../../aws/concurrency.ts';
 import type { Session } from '../../aws/session.ts';
 import { getAdapter } from '../../aws/shared.ts';
-import { ownWritesPerMinute } from '../../inspect/cache/cache-writes.ts';
 
 /**
  * Checks `--writers-stopped` against CloudWatch, for a cluster whose writes cannot be counted. Only writes beyond what the

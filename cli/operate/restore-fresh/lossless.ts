@@ -1,8 +1,7 @@
-import { describeWriteCount, formatWriteCalls } from '../../../functions/backups/restore/write-count.ts';
+import { describeWriteCount } from '../../../functions/backups/restore/write-count.ts';
 import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { buildMoveCommands, toCleanupCommand } from '../../../functions/backups/situation/commands.ts';
 import { getSlot } from '../../../functions/backups/situation/situation.ts';
-import { type Advice, withSeverity } from '../../../functions/contract/advice.ts';
 import type { WriteCount } from '../../../functions/contract/write-count.ts';
 import { toSituation } from '../../inspect/cache/cache-situation.ts';
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
@@ -53,14 +52,3 @@ export const suggestDiscarding = ({
   'A new backup needs a free cluster ID. To free one',
   toCleanupCommand({ config: state.deployment }, [getSlot(toSituation(state), to)]),
 ];
-
-/** Describes the count after a cutover that was itself proven. */
-export const describeLastCount = ({ from, to }: Pick<Move, 'from' | 'to'>, writes: WriteCount | undefined): Advice => {
-  if (writes?.outcome === 'none') return withSeverity('routine', `No writes were lost: ${describeWriteCount(writes)}.`);
-  return withSeverity(
-    'loss',
-    writes?.outcome === 'written'
-      ? `${writes.source.id} received writes after the last check before the cutover (${formatWriteCalls(writes.calls)}). They are not in ${to.id}.`
-      : `No writes were lost up to the cutover, but gdf could not count those to ${from.id} afterwards${writes ? `: ${writes.reason}` : ''}.`,
-  );
-};

@@ -22,6 +22,7 @@ import { terminal, withInterruptWarning } from '../../output/terminal.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import type { RunOptions } from '../../runs/dry-run-then-run.ts';
 import { waitForDns } from './dns-wait.ts';
+import { countLateWrites, withLastCount } from './last-count.ts';
 import { findReasonNotCounted } from './lossless.ts';
 import { describeMoveLocation, isMoveSuccess, type Move, type MoveResult, type Reporter } from './move.ts';
 import { formatMoveResult, withConnectivityWarning, withPendingRecord } from './move-lines.ts';
@@ -115,8 +116,11 @@ const dryRunThenMove = async (move: MoveContext, { dryRun, yes }: RunOptions): P
       `${name} and its clients will be moved to ${describeMoveLocation(move, to)}. The backup starts when you confirm.`,
       name,
     );
-  const result = await executeMove({ ...move, isCounted: !move.request.accept && !findReasonNotCounted(move, plan.writes) });
-  return result.hasMoved ? awaitDns(move, result) : result;
+  const isCounted = !move.request.accept && !findReasonNotCounted(move, plan.writes);
+  const result = await executeMove({ ...move, isCounted });
+  if (result.outcome !== 'moved') return result;
+  const resolved = await awaitDns(move, result);
+  return isCounted && resolved.outcome === 'moved' ? withLastCount(resolved, await countLateWrites(move)) : resolved;
 };
 
 /** Repeating this command would start another move, so `gdf move` continues the wait. */

@@ -34,7 +34,7 @@ import { formatPageForTerminal } from '../../runs/page-lines.ts';
 import { actionRequiredNote } from '../../runs/run-workflow.ts';
 import type { FreshBackup } from '../backup/wait-for-copy.ts';
 import { type Hosts, listHostAdvice, listReuseWarnings } from './hosts.ts';
-import { describeLastCount, describeUnprovenMove, findReasonNotCounted } from './lossless.ts';
+import { describeUnprovenMove, findReasonNotCounted } from './lossless.ts';
 import { describeMoveLocation, isMoveSuccess, type Move, type MoveResult } from './move.ts';
 import {
   findOriginalToDelete,
@@ -135,14 +135,12 @@ const listOlderClusters = ({ cache, from, to }: Move, cacheState: CacheState): r
 interface CompletedMove extends FreshBackup, Pick<Hosts, 'previousHost'> {
   readonly report: Pick<RestoreReport, 'degraded' | 'endpoint'>;
   readonly state: CacheState;
-  /** The last count of a counted move. */
-  readonly lateWrites?: WriteCount | undefined;
 }
 
 /** Describes a completed move and the remaining steps. Pure. */
 export const describeCompletedMove = (
   move: Move,
-  { backup, dataFrom, report, previousHost, state: cacheState, lateWrites }: CompletedMove,
+  { backup, dataFrom, report, previousHost, state: cacheState }: CompletedMove,
 ): MoveResult => {
   const { degraded, endpoint } = report;
   const { name, cache, from, to } = move;
@@ -166,21 +164,22 @@ export const describeCompletedMove = (
     toOldClusterCleanup(toSituation(cacheState), source),
   ];
   return {
-    outcome: move.isCounted && lateWrites?.outcome !== 'none' ? 'failed' : 'moved',
-    hasMoved: true,
+    outcome: 'moved',
     hasWarnings: degraded.length > 0,
     summary: `${name} has moved to ${describeMoveLocation(move, to)}, with data as of ${formatDateTime(dataFrom)}. ${actionRequiredNote}`,
     facts: [
       withSeverity('routine', `The parameter points to ${endpoint}.`),
       ...warnings,
       ...degraded.map((item) => withSeverity('warning', `At the cutover, ${withFullStop(item)}`)),
-      move.isCounted
-        ? describeLastCount(move, lateWrites)
-        : withSeverity(
-            'loss',
-            `Data written to ${id} after backup ${backup} was not moved.`,
-            'Data written to the old cluster after the backup was not moved.',
-          ),
+      ...(move.isCounted
+        ? []
+        : [
+            withSeverity(
+              'loss',
+              `Data written to ${id} after backup ${backup} was not moved.`,
+              'Data written to the old cluster after the backup was not moved.',
+            ),
+          ]),
       ...listHostAdvice(cache, { host: endpoint, previousHost }),
       withStatement('RestartClients', restartInstruction),
       ...(hasServices(cache) ? [aboutSource('loss', (cluster) => describeLateWrites(cluster, restartBlockers))] : []),

@@ -39,8 +39,6 @@ export interface MoveResult {
   readonly cause?: string;
   /** The old cluster with the original ID, if the result suggests deleting it. */
   readonly original?: Slot | undefined;
-  /** The parameter points to the new cluster, even if the move has failed to keep every write. */
-  readonly hasMoved?: true;
   readonly hasWarnings?: boolean;
   /** The count of the source's writes that a plan has made, or that has held the move. */
   readonly writes?: WriteCount | undefined;

@@ -4,10 +4,7 @@ import { buildMoveCommands } from '../../../functions/backups/situation/commands
 import { advice } from '../../../functions/contract/advice.ts';
 import { BackupReport } from '../../../functions/contract/backup-run.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
-import { names } from '../../../functions/contract/names.ts';
 import { RestoreReport, RestoreState, type StartedRestore } from '../../../functions/contract/restore.ts';
-import type { WriteCount } from '../../../functions/contract/write-count.ts';
-import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
 import { buildBackupList } from '../../inspect/cache/backup-list.ts';
 import { findClusterView, findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
@@ -18,7 +15,6 @@ import { formatForTerminal } from '../../output/format-advice.ts';
 import { withInterruptWarning } from '../../output/terminal.ts';
 import { renderLine } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
-import { runToEnd } from '../../runs/run-to-end.ts';
 import { type FinishedRun, type Request, runWorkflow, type Workflow } from '../../runs/run-workflow.ts';
 import { type FreshBackup, waitForCopy } from '../backup/wait-for-copy.ts';
 import { restoreWorkflow } from '../restore/restore-cache.ts';
@@ -157,18 +153,6 @@ export const toCutoverOptions = ({ isCounted }: Move): Request => ({
   writersStopped: isCounted || undefined,
 });
 
-/** Counts the writes to the old cluster after a cutover. Undefined if that fails. Never rejects. */
-export const countLateWrites = async (
-  move: Pick<MoveContext, 'session' | 'name' | 'state' | 'to'>,
-): Promise<WriteCount | undefined> => {
-  const { session, to } = move;
-  const request = buildRestoreInput({ ...move, request: {} }, { existing: true, dryRun: true });
-  const result = await attempt(() =>
-    runToEnd(session, { region: to.region, request }, { stateMachine: names.restore }),
-  );
-  return parseLenient(RestoreReport, valueOrUndefined(result)?.end.output)?.writes;
-};
-
 const completeMove = async (
   move: MoveContext,
   result: FreshBackup & { readonly report: RestoreReport },
@@ -176,7 +160,6 @@ const completeMove = async (
   describeCompletedMove(move, {
     ...result,
     state: move.state,
-    lateWrites: move.isCounted ? await countLateWrites(move) : undefined,
     previousHost: await readPreviousHost(move.session, move),
   });
 

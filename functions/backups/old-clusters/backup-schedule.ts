@@ -43,24 +43,19 @@ export const findMoveStart = (leftAt: string, restores: readonly CompletedCutove
     : undefined;
 };
 
-/** The most commands that the health checks of both Regions and a move's runs write to a node in a minute. */
-const maxOwnWrites = 12;
 /** The writers stop just before the backup, and a data point may include the minute before its timestamp. */
 const overlapMs = 2 * minuteMs;
-/** The health checks of both Regions leave a cluster within this time after a cutover. */
-const lastCheckMs = 4 * minuteMs;
 
-/** Whether CloudWatch has reported up to the cutover, and shows only our own writes since a move's backup. */
+/**
+ * Whether CloudWatch has reported up to the cutover, and shows no write since a move's backup. Only a move that counts the
+ * writes can be quiet, because the health checks write during any other.
+ */
 export const wasQuiet = (
   { writes, reportedAt }: WriteHistory,
   { from, leftAt }: { readonly from: Date; readonly leftAt: string },
 ): boolean =>
   reportedAt.some((at) => at.getTime() >= Date.parse(leftAt)) &&
-  writes.every(
-    ({ at, value }) =>
-      value <= (at.getTime() < Date.parse(leftAt) + lastCheckMs ? maxOwnWrites : 0) ||
-      at.getTime() < from.getTime() + overlapMs,
-  );
+  writes.every(({ at, value }) => value === 0 || at.getTime() < from.getTime() + overlapMs);
 
 /** Records the clients' latest write, because CloudWatch is read only a few hours back. */
 export const withLatestWrite = (stranded: StrandedWrites, usage: OldClusterUsage | undefined): StrandedWrites => {

@@ -180,7 +180,7 @@ describe('the cutover', () => {
 
   const minute = (number: number) => new Date(now.getTime() + number * minuteMs);
   test.each([
-    ['test writes', { at: minute(5), value: 12 }, 10, true],
+    ['test writes', { at: minute(5), value: 12 }, 10, false],
     ['one write during a rollout', { at: minute(14), value: 1 }, 15, false],
     ['more than that', { at: minute(5), value: 13 }, 10, false],
     ['the writes just before its backup', { at: minute(1), value: 999 }, 10, true],
