@@ -61,9 +61,10 @@ const countReads = (calls: readonly Entry[]): number => {
 
 /**
  * The number of reads per datastore that can vary between passes, depending on the lock, the intent and the published
- * record. Before each change, a pass reads the automation switch and the members that the record points to.
+ * record. Before each change, a pass reads the automation switch and the members that the record points to. A write
+ * pause takes three more: the successor's cluster before it, and the journal and the switch after it.
  */
-const READ_TOLERANCE = 12;
+const READ_TOLERANCE = 15;
 
 /** A waiting pass polls for 45 s, with a 5 s pause before each read. */
 const polling = { pauseMs: 5000, reads: 9 };
