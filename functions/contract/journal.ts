@@ -8,6 +8,7 @@ import { Acknowledgement } from './operator-parameters.ts';
 import { DatastoreName, Instant, Region } from './region.ts';
 import { IncidentRole } from './shared-incidents.ts';
 import { CacheTimeout } from './touch.ts';
+import { WritePause } from './write-pause.ts';
 
 /**
  * The journal's items. An item may have been written by this version or, during a deployment, by the next one. Unknown
@@ -207,6 +208,8 @@ export const Incident = z.object({
   outage: Outage.optional().catch(undefined),
   /** Only used for pages and by the next game day. Failover decisions never read it. */
   gameDayPause: GameDayPause.optional().catch(undefined),
+  /** A version that ignores this never renews the pause, which then expires. */
+  writePause: WritePause.optional().catch(undefined),
 });
 export type Incident = z.infer<typeof Incident>;
 
@@ -355,6 +358,8 @@ export const ReconcileMemory = z.object({
   successor: Successor.optional().catch(undefined),
   /** The other Regions that may act as a primary. See reconcile/two-primaries.ts. A stored item may lack it. */
   undemoted: z.array(Region).optional().catch(undefined),
+  /** The Regions that have reported themselves as secondaries since this Region became the primary. */
+  secondaries: z.array(Region).optional().catch(undefined),
   /** Never written or used. An item stored by 0.4.0 to 0.9.0 may have it. */
   datingSeenAt: z.record(z.string(), z.number()).optional().catch(undefined),
   /** Previously published endpoints, oldest first. A DNS record that points to one of them is recognised as ours. */

@@ -36,6 +36,14 @@ export const serverSection = ({ id, starts, ailments }: Node): string =>
     '\r\n',
   );
 
+/** The part of `INFO memory` that limits a pause. */
+export const memorySection = ({ usedMemory }: Node): string =>
+  ['# Memory', `used_memory:${usedMemory}`, `maxmemory:${2 ** 26}`, ''].join('\r\n');
+
+/** The part of `INFO clients` that limits a pause. */
+export const clientsSection = ({ connections }: Node): string =>
+  ['# Clients', `connected_clients:${connections.size}`, 'maxclients:65000', ''].join('\r\n');
+
 /** The part of `INFO commandstats` that counts calls. */
 export const commandStatsSection = ({ calls }: Node): string =>
   ['# Commandstats', ...[...calls].map(([name, count]) => `cmdstat_${name}:calls=${count},usec=0`), ''].join('\r\n');
