@@ -113,6 +113,8 @@ export const ClusterRecord = z.object({
   outageCheck: z.object({ at: Instant, keys: z.number().optional() }).optional(),
   /** Set from the creation of a cluster until it is added to `CompletedCutovers`. */
   restored: RestoredCluster.optional(),
+  /** Clients were moved to the cluster. Its Region may have failed before any check could count its keys. */
+  wasActive: z.boolean().optional(),
   /** Set from shortly after clients have left the cluster until they return or it is deleted. */
   stranded: StrandedWrites.optional(),
 });

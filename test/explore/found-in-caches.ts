@@ -622,4 +622,81 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       epilogue: true,
     },
   },
+  {
+    fault:
+      'A move with --writers-stopped uses the cluster of an earlier command, and loses the writes since its backup.',
+    shape: 'caches',
+    sequence: {
+      dns: 'none',
+      automation: 'approve',
+      before: [
+        {
+          steps: [
+            { act: 'region-down', of: 'carts', region: 0, after: 'the beginning', seconds: 0, minutes: 8 },
+            { act: 'region-down', of: 'legacy', region: 0, after: 'the beginning', seconds: 540, minutes: 0 },
+            { act: 'restore-all', of: 'legacy', region: 0, after: 'the beginning', seconds: 240, minutes: 0 },
+          ],
+          lastsMinutes: 16,
+          onCall: 'approves',
+        },
+      ],
+      steps: [
+        { act: 'ctrl-c/published/no-retry', of: 'carts', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'fail-back-all', of: 'legacy', region: 0, after: 'the beginning', seconds: 30, minutes: 0 },
+        { act: 'pager-delays', region: 0, minutes: 10, after: 'the beginning', seconds: 0 },
+      ],
+      lastsMinutes: 14,
+      deployment: 'staging',
+      answers: {
+        serverlessExport: 'unexpected',
+        showsExporting: true,
+        serverlessStates: 'upper',
+        unknownServerlessSnapshot: 'not-found',
+        serverlessFromS3: 'loads',
+      },
+      onCall: 'follows',
+      epilogue: true,
+    },
+  },
+  {
+    fault:
+      'A Region is lost before its first check of a new cluster, so later writes to that cluster are not reported.',
+    shape: 'application',
+    allowed: ['pager: DIFFERENCE/NoTasksAfterMove stays open'],
+    sequence: {
+      dns: 'none',
+      automation: 'auto',
+      before: [
+        {
+          lastsMinutes: 4,
+          onCall: 'follows',
+          steps: [
+            {
+              act: 'move/all/writers-stopped/typed',
+              of: 'catalog',
+              region: 1,
+              after: 'the beginning',
+              seconds: 60,
+              minutes: 0,
+            },
+            { act: 'region-down', of: 'sessions', region: 1, after: 'it was published', seconds: 58, minutes: 0 },
+            { act: 'cleanup/every-id', of: 'legacy', region: 0, after: 'the beginning', seconds: 547, minutes: 0 },
+            {
+              act: 'client-keeps-connection',
+              of: 'legacy',
+              region: 1,
+              after: 'the beginning',
+              seconds: 0,
+              minutes: 'lasting',
+            },
+          ],
+        },
+      ],
+      steps: [{ act: 'cleanup/every-id', of: 'catalog', region: 1, after: 'the beginning', seconds: 30, minutes: 0 }],
+      lastsMinutes: 3,
+      compact: true,
+      ecsServices: true,
+      onCall: 'follows',
+    },
+  },
 ];

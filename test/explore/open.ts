@@ -148,50 +148,9 @@ export const openStories: readonly OpenStory[] = [
     kinds: ['true: loss told too great'],
   },
   {
-    id: 'move-loses-a-stopped-writer',
+    id: 'cutover-lost-with-its-region',
     fault:
-      'A move with --writers-stopped exits with 0 although the old cluster acknowledged writes after its backup. Nothing proves that the writers have stopped.',
-    world: { shape: 'caches', profile: 'economy' },
-    sequence: {
-      dns: 'none',
-      automation: 'approve',
-      before: [
-        {
-          steps: [
-            { act: 'region-down', of: 'carts', region: 0, after: 'the beginning', seconds: 0, minutes: 8 },
-            { act: 'region-down', of: 'legacy', region: 0, after: 'the beginning', seconds: 540, minutes: 0 },
-            { act: 'restore-all', of: 'legacy', region: 0, after: 'the beginning', seconds: 240, minutes: 0 },
-          ],
-          lastsMinutes: 16,
-          onCall: 'approves',
-        },
-      ],
-      steps: [
-        { act: 'ctrl-c/published/no-retry', of: 'carts', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
-        { act: 'fail-back-all', of: 'legacy', region: 0, after: 'the beginning', seconds: 30, minutes: 0 },
-        { act: 'pager-delays', region: 0, minutes: 10, after: 'the beginning', seconds: 0 },
-      ],
-      lastsMinutes: 14,
-      deployment: 'staging',
-      answers: {
-        serverlessExport: 'unexpected',
-        showsExporting: true,
-        serverlessStates: 'upper',
-        unknownServerlessSnapshot: 'not-found',
-        serverlessFromS3: 'loads',
-      },
-      onCall: 'follows',
-      epilogue: true,
-    },
-    kinds: [
-      'cache, a recovery ends: a move loses writes without saying so',
-      'cache, a recovery ends: writes are lost although the writers were stopped',
-    ],
-  },
-  {
-    id: 'stray-writes-after-a-region-returns',
-    fault:
-      'A client keeps writing to an old cluster in a Region that has returned, and neither an incident nor gdf status reports it.',
+      'A Region is lost 23 s after a move to it. The other Region has not copied the parameter yet, so gdf status says that its old cluster is in use. A cutover does not notify the other Region, which waits for its next pass.',
     world: { shape: 'application', profile: 'economy' },
     sequence: {
       dns: 'none',
@@ -228,10 +187,7 @@ export const openStories: readonly OpenStory[] = [
       ecsServices: true,
       onCall: 'follows',
     },
-    kinds: [
-      'cache, stray writes are reported: not by an incident',
-      'cache, stray writes are reported: not by gdf status',
-    ],
+    kinds: ['cache, status is true: it exits with 0, and clients of the parameters cannot write'],
   },
   {
     id: 'follows-beside-an-old-task',

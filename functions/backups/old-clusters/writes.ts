@@ -9,7 +9,7 @@ import type { RegionServices } from '../../restart/service-state.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { hourMs, minuteMs } from '../../shared/time.ts';
 import type { ClusterHistory } from '../situation/slots.ts';
-import { isOriginalId } from '../situation/slots.ts';
+import { isOriginalId, wasUsed } from '../situation/slots.ts';
 
 /**
  * Decides whether clients still write to a cluster that a cutover has replaced. `WatchCaches` and gdf share these rules.
@@ -21,7 +21,7 @@ import { isOriginalId } from '../situation/slots.ts';
  * recreated that cluster, with the host that applications still have.
  */
 export const isOldCluster = (cache: BackedUpCache, cluster: Cluster, history: ClusterHistory | undefined): boolean =>
-  history?.lastKeyCount !== undefined || (!history?.restored && isOriginalId(cache, cluster));
+  (history !== undefined && wasUsed(history)) || (!history?.restored && isOriginalId(cache, cluster));
 
 /** An hourly job must keep its incident open, rather than open one every hour. */
 const idleAfterMs = 2 * hourMs;

@@ -8,7 +8,7 @@ import { getFirstCluster } from '../../state/published-cluster.ts';
 import { findDatastoreByCluster } from '../cache-entry.ts';
 import { getIdIfSpare, isSameCluster, isUsableStatus } from '../clusters.ts';
 import type { CountedCluster } from '../restore/compare-clusters.ts';
-import { getLastKeyCount, isAwaitingCutover } from '../watch/cluster-record.ts';
+import { getLastKeyCount, hasHadClients, isAwaitingCutover } from '../watch/cluster-record.ts';
 import type { Known } from './known.ts';
 import { getValue } from './known.ts';
 
@@ -30,8 +30,10 @@ export interface ClusterFacts extends Cluster {
 }
 
 export interface ClusterHistory {
-  /** The key count at its last successful health check. Undefined if it has had no clients. */
+  /** The key count at its last successful health check. Undefined if it has had none. */
   readonly lastKeyCount: number | undefined;
+  /** Clients have used it, although it may have no key count. */
+  readonly wasActive?: boolean | undefined;
   /** The restore that created it, if clients have not been moved to it since. */
   readonly restored: RestoredCluster | undefined;
 }
@@ -71,11 +73,14 @@ export const toSlot = (facts: ClusterFacts, { config: { datastores = {} }, cache
     isUnreported: facts.isUnreported && !isActive,
     isActive,
     origin: view?.backup,
-    hasHadClients: facts.history && facts.history.lastKeyCount !== undefined,
+    hasHadClients: facts.history && wasUsed(facts.history),
     datastore: view && (findDatastoreByCluster({ datastores }, facts) ?? view.globalReplicationGroupId),
   };
   return { ...slot, state: classify(slot, cache) };
 };
+
+export const wasUsed = ({ lastKeyCount, wasActive }: ClusterHistory): boolean =>
+  lastKeyCount !== undefined || wasActive === true;
 
 const classify = (slot: Omit<Slot, 'state'>, cache: BackedUpCache): SlotState => {
   if (typeof slot.view === 'string') return 'unread';
@@ -116,6 +121,7 @@ export const findUnpublishedRestore = ({ history, origin }: Slot): RestoredClust
 
 export const toClusterHistory = (record: ClusterRecord): ClusterHistory => ({
   lastKeyCount: getLastKeyCount(record),
+  wasActive: hasHadClients(record),
   restored: isAwaitingCutover(record) ? record.restored : undefined,
 });
 

@@ -167,14 +167,15 @@ export const applyCutover = (
   const restoredRecord = toRestoredRecord(restore);
   if (restoredRecord) return markInUse(restoredRecord, cutover);
   // The operator has seen the cluster's contents, so anything that it lost while unused does not need to be reported.
-  if (restore.accept) return { shards: [], restored: record.restored };
+  if (restore.accept) return { shards: [], wasActive: true, restored: record.restored };
   return { ...record, losses: record.losses?.filter(({ at }) => at >= restore.openedAt) };
 };
 
 /** Whether clients have used the cluster that currently has this ID. */
-export const hasHadClients = (record: ClusterRecord): boolean => record.shards.length > 0 && !isAwaitingCutover(record);
+export const hasHadClients = (record: ClusterRecord): boolean =>
+  (record.shards.length > 0 || record.wasActive === true) && !isAwaitingCutover(record);
 
-/** Returns the cluster's key count at its last successful health check. Undefined if it has had no clients. */
+/** Returns the cluster's key count at its last successful health check. Undefined if it has had none. */
 export const getLastKeyCount = (record: ClusterRecord): number | undefined =>
   hasHadClients(record) ? sumShardContents(record.shards).keys : undefined;
 
@@ -194,6 +195,7 @@ export const isAwaitingCutover = (
  */
 const markInUse = (restoredCluster: RestoredCluster, { now, movedAt = '' }: ObservedCutover): ClusterRecord => ({
   shards: [],
+  wasActive: true,
   restored: {
     ...restoredCluster,
     openedAt: movedAt > restoredCluster.openedAt ? movedAt : restoredCluster.openedAt,

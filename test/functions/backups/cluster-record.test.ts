@@ -109,13 +109,16 @@ test('a cluster that someone recreates empty has lost its keys, unless clients h
 const existing = { existing: true, manifest: undefined };
 
 test.each([
-  ['a restore', undefined, {}, { shards: [], restored: used }],
-  ['a later move to a restored cluster', restored, existing, { shards: [], restored: used }],
+  ['a restore', undefined, {}, { shards: [], wasActive: true, restored: used }],
+  ['a later move to a restored cluster', restored, existing, { shards: [], wasActive: true, restored: used }],
   ['a move to a leftover cluster', undefined, existing, { ...full, losses: [] }],
-  ['an accepted move', undefined, { ...existing, accept: true }, { shards: [] }],
+  ['an accepted move', undefined, { ...existing, accept: true }, { shards: [], wasActive: true }],
 ])('%s clears earlier losses', (_, restored, request, after) => {
   expect(applyCutover({ ...withLoss(full, loss), restored }, { restore: aRestoration(request), now })).toEqual(after);
 });
+
+test('a cluster has had clients from its cutover on, even if its Region fails before any check', () =>
+  expect(hasHadClients(applyCutover({ shards: [] }, { restore: aRestoration(), now }))).toBe(true));
 
 test('neither a test, nor a held run, nor a second publication moves clients', () => {
   const publishes = (promotedAt?: string) =>

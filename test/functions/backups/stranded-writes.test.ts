@@ -182,7 +182,7 @@ describe('the cutover', () => {
   test.each([
     ['test writes', { at: minute(5), value: 12 }, 10, false],
     ['one write during a rollout', { at: minute(14), value: 1 }, 15, false],
-    ['more than that', { at: minute(5), value: 13 }, 10, false],
+    ['no write', { at: minute(5), value: 0 }, 10, true],
     ['the writes just before its backup', { at: minute(1), value: 999 }, 10, true],
     ['metrics that end early', { at: minute(5), value: 0 }, 9, false],
   ])('a move with %s', (_, point, lastMinute, isQuiet) =>
