@@ -38,7 +38,14 @@ test.each([
   ['ExportServerlessCacheSnapshot', 'serverlesscachesnapshot', 'carts'],
 ])("%s is allowed for a backup's snapshot but not for a user's", (action, type, cache) => {
   const backup = buildBackupName(cache, new Date('2026-11-23T08:00Z'));
-  const others = ['before-upgrade', 'pre-upgrade1', '2026-11-23', 'staging-202611230800'].map((it) => `${cache}-${it}`);
+  const others = [
+    'before-upgrade',
+    'pre-upgrade1',
+    '2026-11-23',
+    'staging-202611230800',
+    'old',
+    'old1-202611230800',
+  ].map((it) => `${cache}-${it}`);
   for (const holders of [compact, separate]) {
     const allowed = [backup, ...others].filter((it) => anyRoleMay(holders, [`elasticache:${action}`, `${type}:${it}`]));
     expect(allowed).toEqual([backup]);
@@ -70,6 +77,7 @@ test('the functions may put only their own events on the default bus', () => {
 /** The patterns under which a deployment may change something. SECURITY.md explains those that are not its own. */
 const allowedPatterns = [
   /^arn:aws:s3:::failover-(backups|copies|flags)-\d{12}-[a-z0-9-]+\//,
+  /snapshot:[\w-]+-old\?-\?{10}$/,
   /:execution:(failover|restore):\*$/,
   // Named deployments keep these two under another path.
   /:parameter\/failover\/\*\/(switch|acknowledged)$/,
