@@ -1,9 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
+import type { Entry } from '../../sandbox/history.ts';
 import type { Gdf } from '../stage/actors/gdf.ts';
 import { backUpAll } from '../stage/nights.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
-import { once, shortenDelays } from './moving-application.ts';
+import { shortenDelays } from './moving-application.ts';
 import { away, home, told } from './with-gdf.ts';
 
 const notice = /connections will be closed once/;
@@ -72,17 +73,15 @@ test.each<[string, (stage: Stage) => () => void]>([
 test('a cluster that clients return to during the pass keeps its connections', () =>
   withSpare('spares', async (stage, gdf) => {
     await gdf(cutOverTo(spare));
-    const isRecorded = () =>
-      stage.history.entries
-        .slice(-50)
-        .some(({ detail }) => /closedAt\\":.*movedAt/.test(JSON.stringify(detail?.after) ?? ''));
     const current = stage.see.published(home);
     const epoch = { region: home, counter: Number(current?.epoch.counter) + 500 };
     const primary = current?.primary?.replace(spare, original);
-    stage.faults.add({ service: 'ssm', operation: 'GetParameters' }, { kind: 'slow', ms: 500 });
-    stage.faults.add({ service: 'ssm', operation: 'GetParameter' }, { kind: 'slow', ms: 500 });
-    const signal = once(stage, isRecorded);
-    await stage.until('the attempt is recorded', () => signal.aborted, { within: 5 * minuteMs, every: 50 });
+    stage.faults.add({ service: 'dynamodb' }, { kind: 'slow', ms: 300 });
+    const isAttempt = ({ detail }: Entry): boolean => {
+      const { item, text } = Object(detail?.after);
+      return item === 'note#connections closed' && 'closedAt' in JSON.parse(text);
+    };
+    await stage.next('the attempt is recorded', isAttempt, { within: 5 * minuteMs });
     await stage.people.putParameter(home, '/failover/catalog/endpoint', JSON.stringify({ ...current, epoch, primary }));
     await stage.advance(20_000);
     expect(listClosed(stage)).toEqual([]);

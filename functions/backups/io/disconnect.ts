@@ -4,8 +4,9 @@ import { parseJson } from '../../contract/parse-json.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { readRecordTtlMs } from '../../publication/io/dns-record.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
-import { compareEpochs, isSameEpoch } from '../../shared/epoch.ts';
+import { isSameEpoch } from '../../shared/epoch.ts';
 import { readClusterRecord } from '../../state/io/cluster-record.ts';
+import { readRegionParameter } from '../../state/io/read-published.ts';
 import { canonicalJson } from '../../state/published-parameter.ts';
 import { buildLocalTarget } from '../../state/targets.ts';
 import type { LocalCache } from '../cache-entry.ts';
@@ -15,7 +16,6 @@ import { toClusterHistory } from '../situation/slots.ts';
 import type { ClusterReading } from '../watch/observation.ts';
 import { type CompletedCachePass, hasUnconfirmedParameter } from '../watch/plan-problems.ts';
 import { countKeys } from './count-keys.ts';
-import { readParameters } from './publish.ts';
 import { readRecordChange } from './record-change.ts';
 import { toClusterRecordKey } from './records.ts';
 
@@ -79,13 +79,11 @@ const disconnect = async (
   const view = valueOrUndefined(member);
   const credentials = await ports.secrets.credentials(name, region, id);
   const target = view && buildLocalTarget(view, { access: cache.access, credentials });
-  // Someone may have moved the clients back since this pass began.
-  const published = await readParameters(ports, pass);
-  const isCurrent =
-    isSameEpoch(valueOrUndefined(published.get(region))?.epoch, parameter.epoch) &&
-    [...published.values()].every(
-      (result) => compareEpochs(valueOrUndefined(result)?.epoch ?? parameter.epoch, parameter.epoch) <= 0,
-    );
+  // Someone may have moved the clients back since this pass began. Only the cluster's own Region can do that.
+  const isCurrent = isSameEpoch(
+    valueOrUndefined(await readRegionParameter(ports, { region, name }))?.epoch,
+    parameter.epoch,
+  );
   if (!target || !isCurrent) return;
   const response = await ports.functions.touchCache(name, { datastore: name, disconnect: { target } });
   const { closed, detail } = { ...response.disconnect };
