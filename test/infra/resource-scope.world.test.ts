@@ -77,7 +77,7 @@ test('the functions may put only their own events on the default bus', () => {
 /** The patterns under which a deployment may change something. SECURITY.md explains those that are not its own. */
 const allowedPatterns = [
   /^arn:aws:s3:::failover-(backups|copies|flags)-\d{12}-[a-z0-9-]+\//,
-  /snapshot:[\w-]+-old\?-\?{10}$/,
+  /:snapshot:c\d+x+-old\?-\?{10}$/,
   /:execution:(failover|restore):\*$/,
   // Named deployments keep these two under another path.
   /:parameter\/failover\/\*\/(switch|acknowledged)$/,
