@@ -52,6 +52,11 @@ export const TouchRequest = z.strictObject({
   baseline: z.strictObject({ target: Target, action: BaselineAction }).optional(),
   /** Names to resolve from inside this network, where private hosted zones apply. */
   resolve: z.array(z.string()).optional(),
+  /**
+   * An old cluster of a cache under `backups`, whose clients' connections are closed. Never sent to another Region, which
+   * may run 0.9.0.
+   */
+  disconnect: z.strictObject({ target: Target }).optional(),
 });
 export type TouchRequest = z.infer<typeof TouchRequest>;
 
@@ -175,6 +180,8 @@ export const TouchResponse = z.strictObject({
   /** Has either all shards or a failure. */
   baseline: z.strictObject({ shards: z.array(ShardBaseline).optional(), failure: z.string().optional() }).optional(),
   names: z.array(DnsLookup).optional(),
+  /** `detail` is the reason why a node has not closed its connections. */
+  disconnect: z.strictObject({ closed: z.number(), detail: z.string().optional() }).optional(),
   /** The same as in `RegionInfo`. Only present in the response to a request with an empty list of names. */
   datesMoves: z.boolean().optional(),
   /** Only present in the response to the request from `buildSparesRequest`. */

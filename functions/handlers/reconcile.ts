@@ -29,10 +29,12 @@ import { sendTestPage } from '../paging/io/test-page.ts';
 import { buildReconcileFailingPage } from '../paging/pages/unavailable.ts';
 import { buildPrimaryRow } from '../paging/primary-row.ts';
 import { repeatMs } from '../problems/active-alerts.ts';
+import { triggerReconcile } from '../publication/io/trigger-reconcile.ts';
 import { observe } from '../reconcile/io/observe.ts';
 import { logPageFailure } from '../reconcile/io/page-outage.ts';
 import { reconcileDatastore } from '../reconcile/io/reconcile.ts';
 import { recordReconcilePass } from '../reconcile/io/watch-passes.ts';
+import { reviewPause } from '../reconcile/io/write-pause.ts';
 import { getOutagePageDelayMs, preferredRegionPageDelayMs } from '../reconcile/outage-ongoing.ts';
 import type { FailureStreak, Pass, PassFindings, ReconcilePorts } from '../reconcile/pass.ts';
 import { addFailedPass } from '../reconcile/pass-state.ts';
@@ -62,7 +64,12 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     const passRecorded = recordReconcilePass(ports, name);
     let wasAvailable = false;
     try {
-      const observed = await observe(ports, { ...pass, failureStreak });
+      const observed = await reviewPause(ports, pass, await observe(ports, { ...pass, failureStreak }));
+      if (!observed) {
+        // This pass sent no test write, so another must find out what the cluster does now.
+        await triggerReconcile(ports, { regions: [settings.region], follow: true, datastore: name });
+        return 'resumed';
+      }
       const { availability } = observed.assessment.health;
       const { successor } = observed.assessment.evidence;
       wasAvailable = availability.state === 'served';

@@ -1,3 +1,4 @@
+import { disconnectionNotice } from '../../../functions/backups/old-clusters/disconnect.ts';
 import { gdf } from '../../../functions/contract/advice.ts';
 import { hasServices } from '../../../functions/contract/ecs-services.ts';
 import { manualCheck } from '../../../functions/paging/lead/headline.ts';
@@ -62,7 +63,7 @@ export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): st
   const label = `${caches}${empty ? ' without data' : ''}`;
   const loss = empty ? 'All of their keys will be lost.' : 'Writes since the backup will be lost.';
   const changes: Readonly<Record<BatchMode, string>> = {
-    restore: `gdf ${verb} restore ${label} and move each cache's clients when its new cluster is ready, unless the old cluster responds to a health check. ${loss}`,
+    restore: `gdf ${verb} restore ${label} and move each cache's clients when its new cluster is ready, unless the old cluster responds to a health check or receives writes. ${loss}`,
     keepClients: `gdf ${verb} restore ${label} without moving any clients.`,
     existing: `gdf ${verb} move the clients of ${caches} to the clusters above, with their current data.`,
     test: `gdf ${verb} test a restore of ${caches}. Clients are not affected. The test clusters are deleted afterwards.`,
@@ -77,9 +78,13 @@ export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): st
   const mode = getBatchMode(batch);
   const written = getRowNames(planned.filter(({ isStillWritten }) => isStillWritten));
   const writesWarning = written.length > 0 ? ` Still receiving writes: ${written.join(', ')}.` : '';
+  const isDisconnecting = planned.some(
+    (row) => row.closesConnections && (mode === 'existing' || (mode === 'restore' && !row.isIsolated)),
+  );
+  const disconnection = isDisconnecting ? ` ${disconnectionNotice}` : '';
   const risks = planned.flatMap(({ acceptedRisks = [] }) => acceptedRisks);
   const waiver = mode === 'existing' && batch.request.accept ? ` ${describeAccept(risks)}` : '';
-  return `${(isolated.length > 0 && isolatedChanges[mode]) || changes[mode]}${waiver}${writesWarning}${describeProblems(rows)}`;
+  return `${(isolated.length > 0 && isolatedChanges[mode]) || changes[mode]}${disconnection}${waiver}${writesWarning}${describeProblems(rows)}`;
 };
 
 const describeProblems = (rows: readonly BatchRow[]): string =>

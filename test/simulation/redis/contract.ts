@@ -1,5 +1,7 @@
 import { afterEach, expect, test } from '@jest/globals';
 import type { CacheConnection } from '../../../functions/middleware/cache-network.ts';
+import { parseCommandStats } from '../../../functions/redis/command-stats.ts';
+import { queueWrite } from '../../../functions/redis/queue-write.ts';
 import { classifyCacheFailure } from '../../../functions/shared/redis-errors.ts';
 import { parseReplicationInfo, pingBytes } from '../../../functions/shared/replication-info.ts';
 import type { Condition, ContractStage, LoneServer } from './contract-stage.ts';
@@ -132,6 +134,18 @@ export const testContract = (open: () => Promise<ContractStage>): void => {
     await stage.until(async () => (await call(westHost, 'DBSIZE')) === 0);
   });
 
+  test('the statistics count each executed write command, also if it changes nothing, but no discarded one', async () => {
+    await begin();
+    const count = async () =>
+      parseCommandStats(await call(eastHost, 'INFO', 'server'), await call(eastHost, 'INFO', 'commandstats'))?.writes;
+    const { set = 0, del = 0 } = { ...(await count()) };
+    await call(eastHost, 'SET', 'a', '1');
+    await call(eastHost, 'GET', 'a');
+    await call(eastHost, 'DEL', 'missing');
+    await using(stage, eastHost, (node) => queueWrite(node, 'b'));
+    expect(await count()).toEqual({ set: set + 1, del: del + 1 });
+  });
+
   test('while writes are paused, timestamps advance the offset, but the change count does not increase', async () => {
     await begin();
     const changes = async () =>
@@ -142,6 +156,20 @@ export const testContract = (open: () => Promise<ContractStage>): void => {
     const before = await position();
     await stage.until(async () => ((await position()) - before) % pingBytes !== 0);
     expect(await changes()).toBe('1');
+  });
+
+  test('CLIENT KILL TYPE closes the connections of other clients, but neither its own nor those of replicas', async () => {
+    await begin();
+    const bystander = await stage.done(
+      stage.networkFrom(east.region).open(nodeOf(eastHost, stage.port), targetOf(eastHost, stage.port)),
+    );
+    await using(stage, eastHost, async (node) => {
+      expect([await node.call('CLIENT', 'KILL', 'TYPE', 'pubsub'), await bystander.call('PING')]).toEqual([0, 'PONG']);
+      expect(await node.call('CLIENT', 'KILL', 'TYPE', 'normal')).toBeGreaterThanOrEqual(1);
+      expect(Object(await node.call('ROLE'))[2]).toHaveLength(2);
+    });
+    expect(await stage.done(outcomeOf(bystander.call('PING')))).not.toBe('PONG');
+    bystander.close();
   });
 
   test('a paused replica applies pings, stops at the next write, and catches up when it is released', async () => {

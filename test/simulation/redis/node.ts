@@ -131,6 +131,11 @@ export class Node {
     else action();
   }
 
+  /** The bytes in use, at 1 KiB for each key. A server also buffers each waiting write. */
+  get usedMemory(): number {
+    return (this.data.size + this.#held.length) * 1024;
+  }
+
   /** Accepts an ElastiCache test write, which does not leave a key. Returns false if the write would hang. */
   respondsToWrites(): boolean {
     if (!this.awake || this.isPaused) return false;
@@ -143,10 +148,13 @@ export class Node {
     return this.isPaused && this.#around.behaviour.pausedSecondary === 'stops' && (kind === 'set' || kind === 'delete');
   }
 
-  /** Pauses writes until `end`. Waiting writes are executed then, after the commands that have arrived already. */
+  /**
+   * Pauses writes until `end`, or ends the pause if that is now. A later time never shortens a pause. Waiting writes are
+   * executed at its end, after the commands that have arrived already.
+   */
   pauseUntil(end: number): void {
     const { clock, history } = this.#around;
-    this.#pausedUntil = end;
+    this.#pausedUntil = end > clock.now() ? Math.max(end, this.#pausedUntil) : end;
     const detail = { cluster: this.cluster.id, shard: this.shard, until: end, role: this.role };
     const name = 'redis:Paused';
     history.append({
