@@ -2,9 +2,10 @@ import type { CommandStats } from '../contract/write-count.ts';
 
 /**
  * The commands that never change data. Any other command counts as a write, including one that a later engine adds. A
- * script or a transaction is harmless in itself, because its commands are counted under their own names.
+ * script or a transaction is harmless in itself, because its commands are counted under their own names. The last line
+ * has the commands that only ElastiCache itself may run.
  */
-export const harmlessCommands: ReadonlySet<string> = new Set(
+const harmlessCommands: ReadonlySet<string> = new Set(
   `get mget getrange substr strlen lcs getbit bitcount bitpos bitfield_ro pfcount
   exists type ttl pttl expiretime pexpiretime scan keys randomkey dbsize dump touch object memory sort_ro
   hget hmget hgetall hkeys hvals hlen hexists hstrlen hscan hrandfield httl hpttl hexpiretime hpexpiretime
@@ -21,7 +22,7 @@ export const harmlessCommands: ReadonlySet<string> = new Set(
   publish spublish subscribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe pubsub
   auth hello select ping echo quit reset client readonly readwrite asking
   info role time lolwut command config acl cluster clusterscan slowlog commandlog latency monitor lastsave
-  replconf psync sync save bgsave`.split(/\s+/),
+  replconf psync sync save bgsave bgrewriteaof replicaof slaveof debug`.split(/\s+/),
 );
 
 /** Parses `INFO server` and `INFO commandstats`. Undefined if the server does not report them. Pure. */
@@ -36,6 +37,6 @@ export const parseCommandStats = (server: unknown, commandStats: unknown): Comma
   return { runId, infoCalls, writes: Object.fromEntries(calls.filter(([name, count]) => count > 0 && isWrite(name))) };
 };
 
-/** A subcommand is listed as `client|list`. */
-const isWrite = (name: string): boolean =>
-  !harmlessCommands.has(name) && !harmlessCommands.has(name.replace(/\|.*/, ''));
+/** A subcommand is listed as `client|list`. Valkey has added one that writes to an otherwise harmless command. */
+export const isWrite = (name: string): boolean =>
+  name === 'cluster|flushslot' || !(harmlessCommands.has(name) || harmlessCommands.has(name.replace(/\|.*/, '')));

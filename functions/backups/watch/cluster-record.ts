@@ -44,7 +44,10 @@ interface DetectedLoss {
  * Returns the record after a check of the active cluster. A new key loss has a pending page. A partial count never
  * indicates a loss.
  */
-export const applyContentsCheck = (storedRecord: ClusterRecord, check: ContentsCheck): ClusterRecord => {
+export const applyContentsCheck = (
+  { stranded: _, ...storedRecord }: ClusterRecord,
+  check: ContentsCheck,
+): ClusterRecord => {
   const { read, now } = check;
   const before = isAwaitingCutover(storedRecord) ? markInUse(storedRecord.restored, check) : storedRecord;
   // A serverless cache does not report a replication ID. Its data is reset only when it is recreated.
@@ -141,8 +144,9 @@ export const toRestoredRecord = (restore: StartedRestore): RestoredCluster | und
   if (startsEmpty(restore)) return { region, backup: emptyOrigin, dataFrom: emptyDataFrom, openedAt };
   if (!manifest || test) return undefined;
   // A planned cutover also specifies its backup, but asks to keep the clients where they are.
-  const isRollback = requestedBackup !== undefined && servedBy !== undefined && !keepClients;
-  return { region, backup: manifest.backup, dataFrom: manifest.dataFrom, openedAt, ...(isRollback && { isRollback }) };
+  const purpose = keepClients ? { isPlanned: true } : { isRollback: true };
+  const isChosen = requestedBackup !== undefined && servedBy !== undefined;
+  return { region, backup: manifest.backup, dataFrom: manifest.dataFrom, openedAt, ...(isChosen && purpose) };
 };
 
 /**
@@ -163,14 +167,15 @@ export const applyCutover = (
   const restoredRecord = toRestoredRecord(restore);
   if (restoredRecord) return markInUse(restoredRecord, cutover);
   // The operator has seen the cluster's contents, so anything that it lost while unused does not need to be reported.
-  if (restore.accept) return { shards: [], restored: record.restored };
+  if (restore.accept) return { shards: [], wasActive: true, restored: record.restored };
   return { ...record, losses: record.losses?.filter(({ at }) => at >= restore.openedAt) };
 };
 
 /** Whether clients have used the cluster that currently has this ID. */
-export const hasHadClients = (record: ClusterRecord): boolean => record.shards.length > 0 && !isAwaitingCutover(record);
+export const hasHadClients = (record: ClusterRecord): boolean =>
+  (record.shards.length > 0 || record.wasActive === true) && !isAwaitingCutover(record);
 
-/** Returns the cluster's key count at its last successful health check. Undefined if it has had no clients. */
+/** Returns the cluster's key count at its last successful health check. Undefined if it has had none. */
 export const getLastKeyCount = (record: ClusterRecord): number | undefined =>
   hasHadClients(record) ? sumShardContents(record.shards).keys : undefined;
 
@@ -190,6 +195,7 @@ export const isAwaitingCutover = (
  */
 const markInUse = (restoredCluster: RestoredCluster, { now, movedAt = '' }: ObservedCutover): ClusterRecord => ({
   shards: [],
+  wasActive: true,
   restored: {
     ...restoredCluster,
     openedAt: movedAt > restoredCluster.openedAt ? movedAt : restoredCluster.openedAt,

@@ -1,6 +1,7 @@
 import { isA } from '../events.ts';
 import { incidentsOf, isIncidentOf } from '../pager.ts';
 import { isOldClusterPage } from '../readings/pages.ts';
+import { savedClusterIn } from '../readings/statements.ts';
 import { showsStillWriting } from '../readings/words.ts';
 import { lacks } from '../services.ts';
 import {
@@ -22,13 +23,15 @@ export const INCIDENT_WITHIN_MS = 15 * MINUTE_MS;
  * and the cluster's Region has an open incident within fifteen. The time starts again after a cutover, and after any
  * period in which that Region could not detect the cutover or was hindered by a fault. It does not run while a listed
  * service has old tasks, whose writes are expected: `services-follow.ts` covers a rollout that does not end.
- * The incident tells people to leave the old cluster, so it also waits while the active one is down or cut off.
+ * The incident tells people to leave the old cluster, so it also waits while the active one is down or cut off. By
+ * the time that it is due, a page has also named a backup of the old cluster.
  */
 export const strayWritesAreReported = (story: Story): readonly Finding[] => [
   ...listPeriods(story, () => true).flatMap((period) => findSilentStatus(story, period)),
-  ...listPeriods(story, (look) => !look.isWriterDown && !look.isPartitioned).flatMap((period) =>
-    findMissingIncident(story, period),
-  ),
+  ...listPeriods(story, (look) => !look.isWriterDown && !look.isPartitioned).flatMap((period) => [
+    ...findMissingIncident(story, period),
+    ...findMissingBackup(story, period),
+  ]),
 ];
 
 /** A time in which an old cluster kept receiving writes, and its Region could have reported them. */
@@ -94,6 +97,13 @@ const findMissingIncident = (story: Story, period: Period): readonly Finding[] =
   if (isOpen || sharesIncident(story, { ...period, at }) || period.to < at) return [];
   const text = `${describe(story, period)}, and none is open at ${formatStoryTime(story, at)}`;
   return [{ kind: 'not by an incident', at, text }];
+};
+
+const findMissingBackup = (story: Story, period: Period): readonly Finding[] => {
+  const at = period.from + INCIDENT_WITHIN_MS;
+  if (period.to < at || story.pages.some((page) => page.at <= at && savedClusterIn(page) === period.id)) return [];
+  const text = `${describe(story, period)}, and no page has named its backup by ${formatStoryTime(story, at)}`;
+  return [{ kind: 'not by a backup', at, text }];
 };
 
 /** Problems share an incident only if they began within ten minutes of each other. Either page may be a pass late. */
