@@ -61,10 +61,9 @@ const countReads = (calls: readonly Entry[]): number => {
 
 /**
  * The number of reads per datastore that can vary between passes, depending on the lock, the intent and the published
- * record. Before each change, a pass reads the automation switch and the members that the record points to. A write
- * pause takes three more: the successor's cluster before it, and the journal and the switch after it.
+ * record. Before each change, a pass reads the automation switch and the members that the record points to.
  */
-const READ_TOLERANCE = 15;
+const READ_TOLERANCE = 12;
 
 /** A pass that pauses writes also reads the successor's cluster before, and the journal and the switch afterwards. */
 const PAUSE_READS = 3;
