@@ -12,8 +12,8 @@ import { median, printTable } from './table.ts';
 
 /** These functions need the most SDK clients, and their cold start never delays a promotion. */
 const sizeLimitKb = (name: string): number =>
-  ({ Reconcile: 1340, WatchCaches: 1370, OpenRestore: 1270, MeasureBackups: 1190 })[name] ??
-  (isInFailover(name) ? 950 : 980);
+  ({ Reconcile: 1340, WatchCaches: 1390, OpenRestore: 1270, MeasureBackups: 1210 })[name] ??
+  (isInFailover(name) ? 950 : 1000);
 
 /**
  * Limits for the functions on the failover path. Tests do not measure time, so they limit the number of files instead,

@@ -164,6 +164,7 @@ test('one function writes backups, another deletes them, and one may only delete
     // `Reconcile` and `UpdateDns` may only change takeover flags, as the list of mutating actions shows.
     's3:PutObject': [
       'BackupsBackupExportSnapshot',
+      'BackupsBackupPruneBackups',
       'BackupsBackupWriteManifest',
       'BackupsMeasureBackups',
       'BackupsRestoreCloseRestore',
