@@ -196,7 +196,10 @@ export const writePauses: readonly Scenario[] = [
   ends('when-the-successor-hangs', "the successor's cache freezes", ({ caches }) => caches.pause(standby)),
   ends('with-gdf-pause', 'an operator runs the command in its page', async (stage) => {
     await untilPaged(stage, `gdf pause sessions --region ${home}`, 5 * minute);
-    await expectGdfOutput(stage, `gdf pause sessions --region ${home} --until 30m`, { status: 0, words: /./ });
+    await expectGdfOutput(stage, `gdf pause sessions --region ${home} --until 30m`, {
+      status: 0,
+      words: /resumes its paused writes/,
+    });
   }),
   ends('by-itself', 'its FenceCache function is deleted', ({ functions }) => functions.remove(home, 'FenceCache')),
   ends('before-keys-are-evicted', 'its memory use grows by a tenth of its limit', fillMemory, [

@@ -80,6 +80,7 @@ test('one write during the restore keeps all caches where they are, until its lo
     when(stage, isCreating(stage), () => write(stage, 'stray'));
     const held = await gdf(stopped);
     expect(held).toMatchObject(saying(1, /\(1 SET\).*exist: catalog-usw2, legacy-usw2.*because of catalog\./s));
+    expect(held.text).not.toMatch(/gdf cleanup/);
     expect(locationsOf(stage)).toEqual([home, home, home]);
     expect((await gdf(`${offered(held, 'To move anyway')} --yes`, { typed: away })).status).toBe(0);
   }));
@@ -115,9 +116,11 @@ test.each([false, true])('one write after the cutover is reported, also if gdf w
     expect(lossy).toMatchObject(
       saying(
         1,
-        /catalog-use1 received writes after .*\(1 SET\).*gdf load catalog --backup catalog-old.*Do not start your writers/s,
+        /catalog-use1 has received writes since .*\(1 SET\).*gdf load catalog --backup catalog-old.*Do not start your writers/s,
       ),
     );
+    write(stage, 'later', 2);
+    expect(await gdf(offered(lossy, 'To finish afterwards'))).toMatchObject(saying(1, /\(2 SET\).*gdf load/s));
     expect(await gdf(offered(lossy, 'To finish afterwards'))).toMatchObject(saying(0, /start your writers\.$/));
   }),
 );
@@ -159,7 +162,9 @@ test('gdf restore --fresh counts once more after DNS has changed, and offers to 
     shortenDelays(stage);
     await backUpAll(stage, gdf);
     once(stage, () => inUse(stage) === away, 20_000).addEventListener('abort', () => write(stage, 'late'));
-    expect(await gdf(fresh)).toMatchObject(saying(1, /\(1 SET\).*gdf load catalog --backup catalog-old/s));
+    const lossy = await gdf(fresh);
+    expect(lossy).toMatchObject(saying(1, /\(1 SET\).*gdf load catalog --backup catalog-old/s));
+    expect(lossy.text).not.toMatch(/Then start the writers/);
   }));
 
 /* Without INFO, the writes cannot be counted. */

@@ -2,7 +2,7 @@ import { describeWriteCount } from '../../../functions/backups/restore/write-cou
 import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { type Advice, withSeverity } from '../../../functions/contract/advice.ts';
 import type { WriteCount } from '../../../functions/contract/write-count.ts';
-import { describeUnprovenMove, suggestDiscarding } from '../restore-fresh/lossless.ts';
+import { describeUnprovenMove, suggestFreeingId } from '../restore-fresh/lossless.ts';
 import type { MoveContext } from '../restore-fresh/steps.ts';
 import { formatCause, type MoveRow, toBlockedRow } from './move-row.ts';
 import { type MoveRequest, rebuildMoveCommand } from './request.ts';
@@ -36,6 +36,6 @@ export const suggestWaysPastWrites = (request: MoveRequest, prepared?: MoveConte
     'To move anyway, and lose any writes since the backups',
     rebuildMoveCommand({ ...request, writersStopped: undefined, keepWriting: true }),
   ],
-  ...(prepared ? [suggestDiscarding(prepared)] : []),
+  ...(prepared ? suggestFreeingId(prepared) : []),
   ['Once all writers have stopped, run', rebuildMoveCommand(request)],
 ];

@@ -1,6 +1,7 @@
 import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { findActivePause } from '../../../functions/state/write-pause.ts';
 import type { Session } from '../../aws/session.ts';
 import type { NamedDatastore } from '../../config/datastores.ts';
 import { readReport } from '../../inspect/datastore/read-region.ts';
@@ -43,6 +44,14 @@ export const readPauseWarnings = async (
     reports.map(({ region, incident }) => [region, incident] as const),
   );
   warnAboutFailedReads(session, 'check for a running game day', [[getGameDayTarget(datastore) ?? '', gameDay]]);
+  const resumed = reports.find(
+    ({ region, incident }) =>
+      pausedRegions.includes(region) && findActivePause(valueOrUndefined(incident) ?? {}, Date.now()),
+  );
+  if (resumed) {
+    const text = `With automation off, ${resumed.region} resumes its paused writes within three minutes, and ElastiCache will discard them. Turning automation back on may pause them again, so wait until ${resumed.region} is a secondary.`;
+    return { lines: [{ text, style: 'warn' }], blocksCutover: false };
+  }
   const call = findUnpublishedCall(reports, Date.now());
   // Operators may deliberately pause only a third Region to stop it from promoting itself too.
   if (call && [call.from, call.to].some((region) => pausedRegions.includes(region))) {

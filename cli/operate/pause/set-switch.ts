@@ -84,7 +84,7 @@ export const setAutomationSwitch = async (options: ChangeOptions, change: Switch
   (options.output === 'text' ? terminal.print : terminal.printMessage)(...lines);
   if (blocksCutover) return 1;
   if (resumeCommand && setting.until === undefined && options.output === 'text') {
-    terminal.print(`To end the pause: ${resumeCommand}`);
+    terminal.print(`To turn automation back on: ${resumeCommand}`);
     if (results.some(({ replaces: replacedSetting }) => replacedSetting))
       terminal.print('Resuming does not restore the previous switch setting.');
   }

@@ -13,6 +13,7 @@ import { withoutStepOutput } from '../../runs/run-workflow.ts';
 import { backupWorkflow } from '../backup/back-up-cache.ts';
 import { backUpOldCluster } from '../backup/back-up-old-cluster.ts';
 import type { MoveResult } from './move.ts';
+import { withoutRestartAdvice } from './move-lines.ts';
 import { buildRestoreInput, type MoveContext } from './steps.ts';
 
 export type FinishedMove = Pick<MoveContext, 'session' | 'name' | 'state' | 'to'>;
@@ -34,22 +35,22 @@ export const countLateWrites = async (move: FinishedMove): Promise<LastCount> =>
     const text = `No writes were lost up to the cutover, but gdf could not count those to the old cluster afterwards${writes ? `: ${writes.reason}` : ''}.`;
     return { outcome: 'unknown', facts: [withSeverity('warning', text)] };
   }
-  const loss = `${writes.source.id} received writes after the last check before the cutover (${formatWriteCalls(writes.calls)}). They are not in ${move.to.id}.`;
+  const loss = `${writes.source.id} has received writes since gdf last counted them (${formatWriteCalls(writes.calls)}). They are not in ${move.to.id}.`;
   // A repeated command does not find these writes again, so this must not wait for the backup.
   terminal.printMessage('', { text: `${loss} Backing it up.`, style: 'warn' });
   return { outcome: 'written', facts: [withSeverity('loss', loss), ...(await backUp(move, writes.source))] };
 };
 
-/** Adds the last count to a completed move. Pure. */
-export const withLastCount = (result: MoveResult, { outcome, facts }: LastCount): MoveResult => ({
-  ...result,
-  facts: [...facts, ...(result.facts ?? [])],
-  ...(outcome !== 'none' && {
-    outcome: 'failed',
-    summary: 'The clients have moved, but the old cluster may have writes that the new one lacks.',
-    suggestions: [],
-  }),
-});
+/** Adds the last count to a completed move. A load skips any key that a writer has created in the meantime. Pure. */
+export const withLastCount = (result: MoveResult, { outcome, facts }: LastCount): MoveResult =>
+  outcome === 'none'
+    ? { ...result, facts: [...facts, ...(result.facts ?? [])] }
+    : {
+        outcome: 'failed',
+        summary:
+          'The clients have moved, but the old cluster may have writes that the new one lacks. Load any that you need, restart your clients, and only then start your writers.',
+        facts: [...facts, ...withoutRestartAdvice(result)],
+      };
 
 const count = async (move: FinishedMove): Promise<WriteCount | undefined> => {
   const request = buildRestoreInput({ ...move, request: {} }, { existing: true, dryRun: true });

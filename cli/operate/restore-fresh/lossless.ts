@@ -1,7 +1,7 @@
 import { describeWriteCount } from '../../../functions/backups/restore/write-count.ts';
 import type { SuggestedCommand } from '../../../functions/backups/situation/commands.ts';
 import { buildMoveCommands, toCleanupCommand } from '../../../functions/backups/situation/commands.ts';
-import { getSlot } from '../../../functions/backups/situation/situation.ts';
+import { getSlot, listSlots } from '../../../functions/backups/situation/situation.ts';
 import type { WriteCount } from '../../../functions/contract/write-count.ts';
 import { toSituation } from '../../inspect/cache/cache-situation.ts';
 import type { CacheState } from '../../inspect/cache/read-cache.ts';
@@ -39,11 +39,17 @@ export const toHeldAtCutover = (move: Move & { readonly state: CacheState }, wri
   ...toBlockedMove(
     describeWriteCount(writes),
     ['To move anyway, and lose any writes since the backup', buildMoveCommands(move).existing],
-    suggestDiscarding(move),
-    ['Then, once all writers have stopped, run', buildMoveCommands(move).again],
+    ...suggestFreeingId(move),
+    ['Once all writers have stopped, run', buildMoveCommands(move).again],
   ),
   writes,
 });
+
+/** A deletion keeps the writers stopped for minutes, so it is not advised if the Region's other ID is free. */
+export const suggestFreeingId = (move: Parameters<typeof suggestDiscarding>[0]): readonly SuggestedCommand[] =>
+  listSlots(toSituation(move.state), move.to.region).some(({ id, state }) => id !== move.to.id && state === 'free')
+    ? []
+    : [suggestDiscarding(move)];
 
 export const suggestDiscarding = ({
   state,

@@ -195,17 +195,18 @@ export const describeCompletedMove = (
 
 /** Turns a completed move into one whose DNS record may still return the old cluster. Pure. */
 export const withPendingRecord = (
-  { facts = [] }: MoveResult,
+  result: MoveResult,
   { pending, command }: { readonly pending: readonly string[]; readonly command: Advice },
 ): MoveResult => ({
   outcome: 'failed',
   summary: 'The parameter has moved, but DNS may still return the old cluster. Do not start your writers yet.',
-  facts: [
-    ...pending.map((sentence) => withSeverity('stranded', sentence)),
-    ...facts.filter((fact) => !getStatements(fact).some(({ code }) => code === 'RestartClients')),
-  ],
+  facts: [...pending.map((sentence) => withSeverity('stranded', sentence)), ...withoutRestartAdvice(result)],
   suggestions: [['To keep waiting', command]],
 });
+
+/** Returns the facts of a completed move whose writers must not start yet. Pure. */
+export const withoutRestartAdvice = ({ facts = [] }: MoveResult): readonly Advice[] =>
+  facts.filter((fact) => !getStatements(fact).some(({ code }) => code === 'RestartClients'));
 
 const describeLateWrites = (cluster: string, restartBlockers: readonly string[]): string =>
   `The listed ECS services will keep writing to ${cluster} until they restart${restartBlockers.length > 0 ? '' : ', within minutes'}.`;

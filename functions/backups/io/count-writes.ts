@@ -49,17 +49,13 @@ export const countWritesSinceBackup = async (
   cacheEntry: LocalCache,
   { source, restored }: { readonly source: Cluster; readonly restored?: Cluster | undefined },
 ): Promise<WriteCount> => {
-  const read = async (cluster: Cluster): Promise<BaselineReading> => {
-    const reading = await touchBaselines(ports, cacheEntry, { cluster, action: 'read' });
-    return 'shards' in reading ? reading : touchBaselines(ports, cacheEntry, { cluster, action: 'read' });
-  };
-  const reading = await read(source);
+  const reading = await readBaselines(ports, cacheEntry, source);
   const count = countWrites(source, reading);
   // The baseline can prove nothing any more, so the test writes may be executed again.
   if (count.outcome === 'written') await deleteBaselines(ports, cacheEntry, source);
   // Reading a key would restart the idle period that `gdf cleanup` waits for, so only a move reads the other cluster.
   if (count.outcome !== 'none' || !restored) return count;
-  return compareBaselines(source, { source: reading, restored: await read(restored) });
+  return compareBaselines(source, { source: reading, restored: await readBaselines(ports, cacheEntry, restored) });
 };
 
 /** Says whether the other Region's health checks would be counted as a client's writes. Never rejects. */
@@ -86,12 +82,22 @@ export const countWritesAfterCutover = async (
   const source = (await readParameterHistory(ports, localRegion, name))
     .map((parameter) => getPublishedCluster(cache, parameter))
     .find((cluster) => !isSameCluster(active, cluster));
-  return source && countWritesSinceBackup(ports, cacheEntry, { source });
+  if (!source) return undefined;
+  const count = countWrites(source, await readBaselines(ports, cacheEntry, source));
+  // The caller backs these writes up, and its next count must find only later ones.
+  if (count.outcome === 'written') await touchBaselines(ports, cacheEntry, { cluster: source, action: 'write' });
+  return count;
 };
 
 /** A baseline expires by itself if this fails. Never rejects. */
 export const deleteBaselines = async (ports: CountPorts, cacheEntry: LocalCache, cluster: Cluster): Promise<void> => {
   await touchBaselines(ports, cacheEntry, { cluster, action: 'delete' });
+};
+
+/** One slow response must not hold a move whose writers are stopped. */
+const readBaselines = async (ports: CountPorts, cacheEntry: LocalCache, cluster: Cluster): Promise<BaselineReading> => {
+  const reading = await touchBaselines(ports, cacheEntry, { cluster, action: 'read' });
+  return 'shards' in reading ? reading : touchBaselines(ports, cacheEntry, { cluster, action: 'read' });
 };
 
 interface BaselineTask {

@@ -77,7 +77,11 @@ const formatNextStep = (
     return ['', 'To look for another backup:', indented(`${gdf} backups ${destination.name}${flags}`)];
   const notLoaded = [
     ...(plan.queues.length > 0 ? ['the keys that were left out'] : []),
-    ...(existing > 0 ? [`any older values of the ${formatKeys(existing)} that already existed`] : []),
+    ...(existing > 0
+      ? [
+          `${backup.isOfOldCluster ? "the old cluster's values, which may be newer," : 'any older values'} of the ${formatKeys(existing)} that already existed`,
+        ]
+      : []),
   ];
   const retention = `${backup.name} still has ${notLoaded.join(', and ')}. With your file's settings, retention can delete it after ${formatDateTime(backup.keptUntil)}, once newer backups replace it.`;
   return [
