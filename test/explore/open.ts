@@ -28,7 +28,7 @@ export const openStories: readonly OpenStory[] = [
         },
       ],
       steps: [
-        { act: 'fail-back-all', of: 'catalog', region: 0, after: 'the beginning', seconds: 20, minutes: 0 },
+        { act: 'fail-back-all', of: 'catalog', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
         { act: 'tasks-unpeered', of: 'sessions', region: 0, after: 'a service was restarted', seconds: 0, minutes: 0 },
       ],
       lastsMinutes: 14,
@@ -69,7 +69,7 @@ export const openStories: readonly OpenStory[] = [
           ],
         },
       ],
-      steps: [{ act: 'region-down', of: 'sessions', region: 0, after: 'the beginning', seconds: 10, minutes: 0 }],
+      steps: [{ act: 'region-down', of: 'sessions', region: 0, after: 'the beginning', seconds: 40, minutes: 0 }],
       lastsMinutes: 10,
       deployment: 'staging',
       compact: true,

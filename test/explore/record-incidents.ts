@@ -43,7 +43,9 @@ export const isEmptying = (name: Entry['name']): boolean =>
 
 const recordResult = ({ config }: Stage, story: Story, { at, kind, name, region = '', detail }: Entry): void => {
   if (kind !== 'effect' || name !== 'events:PutEvents') return;
-  const { cache, outcome, dataFrom } = Object(detail?.detail);
+  const { cache, outcome, dataFrom, oldCluster } = Object(detail?.detail);
+  // The backup of an old cluster says nothing about the cache's data.
+  if (oldCluster !== undefined) return;
   if (cache === story.name || originalOf({ config, datastore: cache }) === story.name)
     story.results.push({ at, region, outcome, dataFrom: Date.parse(dataFrom) });
 };

@@ -12,7 +12,7 @@ test('a move includes the latest writes, is not undone by repeating the command,
     expect(await gdf(`${move} --dry-run`)).toMatchObject(saying(0, /Stop your writers.*Nothing changed/s));
     await stage.caches.write(home, 'first');
     expect(await gdf(move)).toMatchObject(
-      saying(0, /resolves to the new cluster, restart any clients.*gdf cleanup catalog-use1/s),
+      saying(0, /old DNS records to expire.*Restart any clients.*gdf cleanup catalog-use1/s),
     );
     expect(await gdf(move)).toMatchObject(saying(1, /they already use us-west-2/));
     await stage.advance(2 * minuteMs);

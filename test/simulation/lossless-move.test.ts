@@ -134,7 +134,9 @@ test.each([
     await gdf(first, { kill: once(stage, isCreating(stage), 20_000) });
     await stage.advance(4 * minuteMs);
     write(stage, 'later', writes);
-    expect(await gdf(stopped)).toMatchObject(saying(0, new RegExp(`${id}, with every write`)));
+    expect(await gdf(`${stopped} --yes`, { typed: away })).toMatchObject(
+      saying(0, new RegExp(`${id}, with every write`)),
+    );
   }),
 );
 

@@ -15,7 +15,10 @@ export const mayUseEarlierCopies = (request: MoveRequest, rows: readonly MoveRow
       ? `${move.to.id} is from an earlier restore, with the data as of ${formatDateTime(copy.dataFrom)} (${formatDuration(Date.now() - Date.parse(copy.dataFrom))} ago).`
       : [],
   );
-  return ask([...copies, 'With this data, any writes since then will be lost.'], {
+  const loss = request.writersStopped
+    ? 'No writes have been counted since then, and gdf counts again at the cutover.'
+    : 'With this data, any writes since then will be lost.';
+  return ask([...copies, loss], {
     request,
     choices: 'to use this data, or anything else to decline',
   });

@@ -63,7 +63,7 @@ export const review = async (groupMove: GroupMove, rows: readonly MoveRow[]): Pr
     );
   }
   terminal.printMessage(...plan);
-  if (rows.some(({ move, copy }) => copy && !move?.isCounted) && !(await mayUseEarlierCopies(request, rows))) {
+  if (rows.some(({ copy }) => copy) && !(await mayUseEarlierCopies(request, rows))) {
     terminal.printMessage('', 'gdf will not use that data. Performing dry runs with new backups:');
     return review(groupMove, await planAll(groupMove, getRowNames(rows), { ignoresEarlierCopies: true }));
   }
