@@ -6,6 +6,7 @@ import { getConfiguredClusterId, getRunClusterId } from '../../../functions/back
 import { buildCreateRequest, listMissingSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { formatNote, withNotes } from '../../../functions/backups/restore/notes.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
+import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import { buildRollbackAdvice } from '../../../functions/backups/situation/rollback-advice.ts';
 import { toRestoredRecord } from '../../../functions/backups/watch/cluster-record.ts';
@@ -335,3 +336,23 @@ test.each<[Partial<Manifest>, string | undefined]>([
     features && `Unlike the original, the restored cluster has ${features}.`,
   ),
 );
+
+test('a cutover that counts the writes does not say that they are missing', () => {
+  const { notes } = planned({
+    ...asking({ existing: true, writersStopped: true }),
+    ...cluster('available', manifest.backup),
+    isServed: true,
+  });
+  expect(JSON.stringify(notes)).toMatch(/moves clients only if it counts no writes/);
+  expect(JSON.stringify(notes)).not.toMatch(/missing those writes/);
+});
+
+test('a cutover that its count has held reports the writes, and says how to lose nothing', () => {
+  const writes = { outcome: 'written', source: atHome, calls: { set: 1 } } as const;
+  const published = { held: 'it has received writes', writes, degraded: [] };
+  const restore = aRestoration({ existing: true, writersStopped: true, servedBy: home });
+  const report = buildRestoreReport({ restore, published }, ago(0));
+  const page = buildRestoreResultPage(report, { execution: 'arn', error: undefined, published, config });
+  expect(report).toMatchObject({ outcome: 'held', writes });
+  expect(JSON.stringify(page)).toMatch(/To lose nothing, stop all writers/);
+});
