@@ -9,8 +9,8 @@ import { closeClients } from '../redis/close-clients.ts';
 import { withPartTimeout } from '../redis/connections.ts';
 import type { ConnectionContext } from '../redis/on-every-shard.ts';
 import { cacheNetwork } from '../redis/real-network.ts';
-import { isEndpointOf } from '../shared/host.ts';
 import { probeLocalCache, probeRemoteCache, resolveName, touchBaselines } from '../redis/touch-cache.ts';
+import { isEndpointOf } from '../shared/host.ts';
 import { classifyCacheFailure } from '../shared/redis-errors.ts';
 
 /**
