@@ -277,7 +277,7 @@ test('after a kill, --yes takes new backups, and a clean-up then deletes only th
   expect(findings).toEqual([]);
   // The second attempt waits in vain for a task, and prints the command that starts one.
   expect(stories[0]?.attempts.map(({ status }) => status)).toEqual([137, 1, 0]);
-  expect(stories[1]?.deletions.map(({ id }) => id)).toEqual(['catalog-use1', 'catalog-usw2']);
+  expect(stories[1]?.deletions.map(({ id }) => id).toSorted()).toEqual(['catalog-use1', 'catalog-usw2']);
   expect(stories[1]?.looks.at(-1)?.cluster).toBe('catalog-usw2-b');
 });
 
