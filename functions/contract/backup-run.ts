@@ -25,7 +25,7 @@ export const BackupRequest = z.strictObject({
    * the node.
    */
   fromPrimary: z.boolean().optional(),
-  /** For a move: takes the snapshot only if no client is writing, and counts the writes from then on. */
+  /** For a move: counts the writes from this backup on. The active cluster is backed up only if no client is writing. */
   writersStopped: z.boolean().optional(),
   /** The ID of a cluster in this Region that clients have left. It is backed up instead of the active cluster. */
   oldCluster: z.string().min(1).max(50).optional(),

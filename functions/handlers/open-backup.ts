@@ -8,7 +8,7 @@ import type { LocalCache } from '../backups/cache-entry.ts';
 import { getBackedUpCache } from '../backups/cache-entry.ts';
 import { getIdIfSpare } from '../backups/clusters.ts';
 import { sumShardContents } from '../backups/contents.ts';
-import { startCounting } from '../backups/io/count-writes.ts';
+import { renewBaselines, startCounting } from '../backups/io/count-writes.ts';
 import { openOldClusterBackup } from '../backups/io/old-cluster-source.ts';
 import { evaluateCacheParameters, readRegionClusters, resolveRecord } from '../backups/io/publish.ts';
 import { findCutoverHistory, recoverLostParameter } from '../backups/io/recover-parameter.ts';
@@ -82,6 +82,8 @@ export const openBackup =
     if (id !== undefined) {
       if (accept) throw new InvalidRequest('accept: the backup of an old cluster is never the last good backup');
       const source = await openOldClusterBackup(ports, settings, { name, id, at: backupTime });
+      if (parsed.data.writersStopped && source.source)
+        await renewBaselines(ports, { localRegion, name, cache }, { region: localRegion, id });
       return {
         cache: name,
         accept,

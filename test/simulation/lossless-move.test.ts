@@ -112,6 +112,8 @@ test.each([false, true])('one write after the cutover is reported, also if gdf w
     const hasMoved = () => inUse(stage) === away;
     when(stage, hasMoved, () => write(stage, 'late'));
     if (isKilled) await gdf(stopped, { kill: once(stage, hasMoved, 500) });
+    // Anyone may run this, so it must not use up the evidence.
+    if (isKilled) await gdf(`gdf restore catalog --existing --region ${away} --cluster-id catalog-usw2 --dry-run`);
     const lossy = await gdf(stopped);
     expect(lossy).toMatchObject(
       saying(

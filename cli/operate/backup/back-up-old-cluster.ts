@@ -27,8 +27,8 @@ export const readOldClusters = async (session: Session, namedCache: NamedCache):
 interface OldClusterRequest {
   readonly namedCache: NamedCache;
   readonly cluster: Cluster;
-  /** A replica may lack the last writes. */
-  readonly fromPrimary?: true;
+  /** A move has counted writes to the cluster. A replica may lack them, and the next count must find only later ones. */
+  readonly isCounted?: true;
   /** `backupWorkflow`, with the caller's way of showing progress. */
   readonly workflow?: Workflow;
 }
@@ -40,13 +40,13 @@ interface OldClusterRequest {
  */
 export const backUpOldCluster = async (
   session: Session,
-  { namedCache, cluster: { region, id }, fromPrimary, workflow = backupWorkflow }: OldClusterRequest,
+  { namedCache, cluster: { region, id }, isCounted, workflow = backupWorkflow }: OldClusterRequest,
   log: (text: string) => void,
 ): Promise<{ readonly run: FinishedRun; readonly advice: readonly Advice[] }> => {
   const [name] = namedCache;
   const run = await runBackup(
     session,
-    { workflow, region, request: { cache: name, oldCluster: id, fromPrimary } },
+    { workflow, region, request: { cache: name, oldCluster: id, fromPrimary: isCounted, writersStopped: isCounted } },
     log,
   );
   if (parseLenient(BackupReport, run.output)?.outcome !== 'complete') return { run, advice: [] };

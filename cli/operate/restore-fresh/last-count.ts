@@ -35,8 +35,8 @@ export const countLateWrites = async (move: FinishedMove): Promise<LastCount> =>
     const text = `No writes were lost up to the cutover, but gdf could not count those to the old cluster afterwards${writes ? `: ${writes.reason}` : ''}.`;
     return { outcome: 'unknown', facts: [withSeverity('warning', text)] };
   }
-  const loss = `${writes.source.id} has received writes since gdf last counted them (${formatWriteCalls(writes.calls)}). They are not in ${move.to.id}.`;
-  // A repeated command does not find these writes again, so this must not wait for the backup.
+  const loss = `${writes.source.id} has received writes since its last backup (${formatWriteCalls(writes.calls)}). They are not in ${move.to.id}.`;
+  // Once the backup has started, a repeated command does not find these writes again, so they are reported first.
   terminal.printMessage('', { text: `${loss} Backing it up.`, style: 'warn' });
   return { outcome: 'written', facts: [withSeverity('loss', loss), ...(await backUp(move, writes.source))] };
 };
@@ -66,7 +66,7 @@ const pollMs = 5000;
 const backUp = async ({ session, name, state }: FinishedMove, cluster: Cluster): Promise<readonly Advice[]> => {
   const workflow = withoutStepOutput(backupWorkflow, pollMs);
   const result = await attempt(() =>
-    backUpOldCluster(session, { namedCache: [name, state.cache], cluster, fromPrimary: true, workflow }, () => {}),
+    backUpOldCluster(session, { namedCache: [name, state.cache], cluster, isCounted: true, workflow }, () => {}),
   );
   const { advice = [] } = { ...valueOrUndefined(result) };
   return advice.length > 0 ? advice : [adviseOnStoppedWrites(name, { ...cluster, backup: undefined, lastAt: 0 })];

@@ -82,11 +82,12 @@ export const countWritesAfterCutover = async (
   const source = (await readParameterHistory(ports, localRegion, name))
     .map((parameter) => getPublishedCluster(cache, parameter))
     .find((cluster) => !isSameCluster(active, cluster));
-  if (!source) return undefined;
-  const count = countWrites(source, await readBaselines(ports, cacheEntry, source));
-  // The caller backs these writes up, and its next count must find only later ones.
-  if (count.outcome === 'written') await touchBaselines(ports, cacheEntry, { cluster: source, action: 'write' });
-  return count;
+  return source && countWrites(source, await readBaselines(ports, cacheEntry, source));
+};
+
+/** Counts an old cluster's writes from now on, because a backup is about to save the earlier ones. Never rejects. */
+export const renewBaselines = async (ports: CountPorts, cacheEntry: LocalCache, cluster: Cluster): Promise<void> => {
+  await touchBaselines(ports, cacheEntry, { cluster, action: 'write' });
 };
 
 /** A baseline expires by itself if this fails. Never rejects. */
