@@ -50,6 +50,13 @@ test.each(['spares', 'sharded-spares'] as const)('%s: a move without writers is 
   }, shape),
 );
 
+test('the cutover deletes the baseline from the new cluster, and the old one keeps it for the last count', () =>
+  withOneCache(async (stage, gdf) => {
+    expect((await gdf(stopped)).status).toBe(0);
+    const clusters = [source, { region: away, id: 'catalog-usw2' }];
+    expect(clusters.map((cluster) => stage.see.holds(cluster, 'failover:baseline:{0}'))).toEqual([true, false]);
+  }));
+
 test('a busy writer holds the move before its backup, and the last writes of draining tasks are kept', () =>
   withOneCache(async (stage, gdf) => {
     const stopWriting = keepWriting(stage);
