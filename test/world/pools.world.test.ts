@@ -1,3 +1,4 @@
+import { Resolver } from 'node:dns/promises';
 import type { LookupFunction } from 'node:net';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { afterEach, expect, test } from '@jest/globals';
@@ -12,6 +13,9 @@ import { runFirstCacheWatch } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { eventually } from '../support/eventually.ts';
 import { skipWaits } from './fast-clock.ts';
+
+/** The program is imported without types, the way users copy it. */
+const { followRecord } = await import(new URL('../../docs/clients/follow-record.mjs', import.meta.url).href);
 
 const [home, cache, record] = ['us-east-1', 'catalog', 'catalog.example.internal'];
 const place = { subnetGroup: 'caches', securityGroups: ['sg-0a0a0a0a'] };
@@ -90,7 +94,7 @@ test('ioredis, node-redis and a subscriber follow a rollback through the record,
   await eventually(async () => (await ioredis.publish('news', 'moved')) === 1);
 });
 
-test('in cluster mode, every shard closes its connections, but only a new client follows the record', async () => {
+test('in cluster mode, every shard closes its connections, and clients follow a rollback with followRecord', async () => {
   const world = await start({ clusterMode: true, access: { tls: true, auth: 'none' } });
   const connect = async () => {
     const { host, port, resolve, lookup, tls } = connectionThroughRecord(world);
@@ -108,17 +112,31 @@ test('in cluster mode, every shard closes its connections, but only a new client
     );
     ioredis.on('error', ignore);
     await nodeRedis.on('error', ignore).connect();
-    return { nodeRedis, read: () => Promise.all([ioredis.get('item'), nodeRedis.get('item')]) };
+    return { ioredis, nodeRedis, read: () => Promise.all([ioredis.get('item'), nodeRedis.get('item')]) };
   };
   const { nodeRedis, read } = await connect();
   let closedNodes = 0;
   nodeRedis.on('node-error', () => closedNodes++);
+  const followers = await connect();
+  const resolver = new Resolver();
+  resolver.setServers([`127.0.0.1:${world.dnsPort}`]);
+  const options = { resolver, everyMs: 50 };
+  const reconnectNodeRedis = () => {
+    followers.nodeRedis.destroy();
+    return followers.nodeRedis.connect();
+  };
+  stops.push(
+    await followRecord(record, () => followers.ioredis.disconnect(true), options),
+    await followRecord(record, reconnectNodeRedis, options),
+  );
 
   const nextPass = await rollBack(world, (value) => nodeRedis.set('item', value));
   expect([await read(), closedNodes]).toEqual([['bad', 'bad'], 0]);
   await nextPass();
   await eventually(async () => closedNodes === nodeRedis.masters.length);
-  // Both libraries reconnect to the node addresses that they know.
+  // On their own, both libraries reconnect to the node addresses that they know.
   expect(await read()).toEqual(['bad', 'bad']);
-  expect(await (await connect()).read()).toEqual(['good', 'good']);
+  await eventually(async () => String(await followers.read().catch(String)) === 'good,good');
+  await followers.ioredis.set('item', 'new');
+  expect(await followers.read()).toEqual(['new', 'new']);
 });

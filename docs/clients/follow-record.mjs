@@ -1,0 +1,25 @@
+import { promises as dns } from 'node:dns';
+
+/**
+ * Reconnects a client in cluster mode when a DNS record gets a new target. Such a client otherwise keeps the node
+ * addresses that it learned at first. Commands that are in flight fail, or are sent again. Returns a function that stops it.
+ *
+ *     await followRecord(record, () => cluster.disconnect(true)); // ioredis
+ *     await followRecord(record, () => (cluster.destroy(), cluster.connect())); // node-redis
+ */
+export const followRecord = async (record, reconnect, { resolver = dns, everyMs = 5000 } = {}) => {
+  let [target] = await resolver.resolveCname(record);
+  let isStopped = false;
+  const check = async () => {
+    const [latest] = await resolver.resolveCname(record);
+    if (latest === target || isStopped) return;
+    await reconnect();
+    target = latest;
+  };
+  // The next check repeats a lookup or a reconnection that has failed.
+  const schedule = () => isStopped || setTimeout(() => check().then(schedule, schedule), everyMs).unref();
+  schedule();
+  return () => {
+    isStopped = true;
+  };
+};
