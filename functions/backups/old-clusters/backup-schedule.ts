@@ -4,6 +4,7 @@ import { parseIntervalMs } from '../../contract/backups.ts';
 import type { CompletedCutover, StrandedWrites } from '../../contract/lineage.ts';
 import { dayMs, hourMs, minuteMs } from '../../shared/time.ts';
 import type { StoredBackup } from '../choose-backup.ts';
+import { maxMoveMs } from '../watch/cluster-record.ts';
 import type { OldClusterUsage } from './writes.ts';
 
 /**
@@ -29,9 +30,6 @@ export const findLeftAt = ({ region, id }: Cluster, { backups, restores, promote
   const firstAt = Math.min(Date.parse(promotedAt), ...later.map(({ usedAt }) => Date.parse(usedAt)));
   return new Date(firstAt).toISOString();
 };
-
-/** A restore of an older backup was hardly a move, and its writers may be too quiet to show. */
-const maxMoveMs = 3 * hourMs;
 
 /** Returns the time of the backup that was restored, if clients left the cluster in a planned move. */
 export const findMoveStart = (leftAt: string, restores: readonly CompletedCutover[]): Date | undefined => {

@@ -275,7 +275,7 @@ const wordings = {
   NothingRestored: define(
     { severity: 'detail', statement: 'AllLost' },
     { id: text },
-    ({ id }) => `Clients get the data that is currently in ${id}.`,
+    ({ id }) => `A cutover gives clients the data that is currently in ${id}.`,
   ),
   RiskAccepted: define({ severity: 'loss' }, { risk: text }, ({ risk }) => `The request accepts this risk: ${risk}.`),
 

@@ -10,7 +10,7 @@ import {
 } from '../../contract/lineage.ts';
 import type { RestoreState, StartedRestore } from '../../contract/restore.ts';
 import type { ShardReading } from '../../contract/touch.ts';
-import { minuteMs } from '../../shared/time.ts';
+import { hourMs, minuteMs } from '../../shared/time.ts';
 import { mayHaveExpired, sumShardContents } from '../contents.ts';
 import { findEmptiedShards, hasLostNearlyAllKeys, wasFlushed } from './key-loss.ts';
 
@@ -135,6 +135,9 @@ const withoutUncountedLoss = ({ losses }: ClusterRecord): ClusterRecord['losses'
 export const startsEmpty = ({ empty, isFirstUseOfEmpty }: StartedRestore): boolean =>
   Boolean(empty || isFirstUseOfEmpty);
 
+/** The restore of an older backup is not a planned move, even if the clients were kept where they were. */
+export const maxMoveMs = 3 * hourMs;
+
 /**
  * Describes the cluster that a run creates for clients. Undefined for a test, and for a cutover to a cluster that
  * already has data.
@@ -143,8 +146,9 @@ export const toRestoredRecord = (restore: StartedRestore): RestoredCluster | und
   const { manifest, region, openedAt, test, backup: requestedBackup, servedBy, keepClients } = restore;
   if (startsEmpty(restore)) return { region, backup: emptyOrigin, dataFrom: emptyDataFrom, openedAt };
   if (!manifest || test) return undefined;
-  // A planned cutover also specifies its backup, but asks to keep the clients where they are.
-  const purpose = keepClients ? { isPlanned: true } : { isRollback: true };
+  // A planned cutover also specifies its backup, but has just taken it, and asks to keep the clients where they are.
+  const isRecent = Date.parse(openedAt) - Date.parse(manifest.dataFrom) <= maxMoveMs;
+  const purpose = keepClients && isRecent ? { isPlanned: true } : { isRollback: true };
   const isChosen = requestedBackup !== undefined && servedBy !== undefined;
   return { region, backup: manifest.backup, dataFrom: manifest.dataFrom, openedAt, ...(isChosen && purpose) };
 };

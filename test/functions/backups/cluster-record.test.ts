@@ -131,6 +131,16 @@ test('neither a test, nor a held run, nor a second publication moves clients', (
   expect(toRestoredRecord(aRestoration({ test: true }))).toBeUndefined();
 });
 
+test.each([
+  [3 * hourMs, true, { isPlanned: true }],
+  [3 * hourMs + 1, true, { isRollback: true }],
+  [minuteMs, false, { isRollback: true }],
+])('a chosen backup that is %i ms old, with keepClients %s, is recorded as %j', (ageMs, keepClients, purpose) => {
+  const restore = aRestoration({ backup: 'chosen', servedBy: 'us-east-1', keepClients });
+  const openedAt = new Date(Date.parse(String(restore.manifest?.dataFrom)) + ageMs).toISOString();
+  expect(toRestoredRecord({ ...restore, openedAt })).toEqual({ ...restored, openedAt, ...purpose });
+});
+
 test('a loss is recorded once', () => {
   expect(withLoss(withLoss(full, loss), loss).losses).toEqual([loss]);
 });

@@ -301,7 +301,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
     ending({ ...beside('served'), keepClients: true, backup: 'b' }, stays(false), withSpare),
   ],
   [
-    'CLIENTS MOVED|||^(?!.*Nothing is restored).*Clients get the data that is currently in catalog-usw2',
+    'CLIENTS MOVED|||^(?!.*Nothing is restored).*A cutover gives clients the data that is currently in catalog-usw2',
     ending(withNotes(aRestoration({ existing: true }), [{ code: 'NothingRestored', id: 'catalog-usw2' }]), published()),
   ],
   ['DRY RUN||would not move clients|--keep-clients', ending({ ...dryRun, ...inUse('unseen'), keepClients: true })],
