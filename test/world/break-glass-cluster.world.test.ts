@@ -90,3 +90,15 @@ withTools("a user's SecureString with the name url does not stop the block", asy
   await shell.paste(`aws ssm delete-parameter ${url}; aws ssm put-parameter ${url} --type SecureString --value own`);
   expect(await breakGlass({ plain: 'ecs', group: '', zone: '' })).toMatch(/url was not written\.\nPublished/);
 });
+
+withTools('the block resumes paused writes, and turns automation off so that they stay resumed', async () => {
+  await shell.paste(`aws ssm delete-parameter --region ${west} --name /failover/sessions/switch`);
+  await primary()?.call('CLIENT', 'PAUSE', 150_000, 'WRITE');
+  try {
+    expect(await breakGlass({ zone: '' })).toMatch(/^Test writes: OK$.*^Published/ms);
+    expect(await primary()?.set('after-the-pause', 'x')).toBe('OK');
+    expect(world.ssm.value(west, '/failover/sessions/switch')).toBe('off');
+  } finally {
+    await primary()?.call('CLIENT', 'UNPAUSE');
+  }
+});
