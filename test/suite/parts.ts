@@ -74,6 +74,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/upgrade/open-incidents.test.ts',
     'test/upgrade/restore-notes.test.ts',
     'test/upgrade/stranded-writes.test.ts',
+    'test/upgrade/write-pauses.test.ts',
   ],
   'An upgrade in place. Each synthesises the stacks of a release, and those of today in both layouts.': [
     'test/upgrade/export.world.test.ts',
