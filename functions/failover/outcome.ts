@@ -124,6 +124,15 @@ export const hasEvidenceOfLoss = ({ run, promotion, verification }: RunState): b
   return Boolean(hasLapsed || isMarkLost || brokenBy === 'Replaced' || (areRolesTrue && wasUnfenced));
 };
 
+/**
+ * Whether a switchover's pause was intact when its run ended, but the old primary had not been demoted. No write is
+ * known to be lost, and none is unless the pause ends first, which the run will never see.
+ */
+export const isPauseUnconfirmed = ({ verification }: RunState): boolean => {
+  const fence = verification?.fence;
+  return fence !== undefined && fence.broken === undefined && fence.demotedAt === undefined;
+};
+
 /** The longest time between two `Probe` checks in normal operation. */
 const maxCheckIntervalMs = 120_000;
 

@@ -1,6 +1,7 @@
 import type { Outcome } from '../contract/execution.ts';
 import type { RunState } from '../contract/run-state.ts';
 import { getTargetHost } from '../state/published-parameter.ts';
+import { isPauseUnconfirmed } from './outcome.ts';
 
 /** Summarises what a run did in one sentence. */
 export const summariseOutcome = (result: Outcome, state: RunState): string => {
@@ -12,7 +13,7 @@ export const summariseOutcome = (result: Outcome, state: RunState): string => {
     published && 'record' in published ? ` at ${getTargetHost(published.record)}:${published.record.port}` : '';
   const summary = {
     lossless: `${region} is now the primary of ${datastore}${addressText}, and no acknowledged write was lost`,
-    lossy: `${region} is now the primary of ${datastore}${addressText}, but writes may have been lost`,
+    lossy: `${region} is now the primary of ${datastore}${addressText}, but ${isPauseUnconfirmed(state) ? 'it could not be confirmed that no write is lost' : 'writes may have been lost'}`,
     separated: `${region} has left the Global Datastore of ${datastore} and accepts writes as a standalone cluster${addressText}, but writes may have been lost`,
     adopted: `${region} was already the primary of ${datastore}${addressText}, and its parameter points there`,
   }[outcome];

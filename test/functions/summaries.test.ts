@@ -9,6 +9,7 @@ import { withSummary } from '../../functions/contract/summary.ts';
 import { summariseOutcome } from '../../functions/failover/summary.ts';
 import { formatGameDaySummary } from '../../functions/game-day/summary.ts';
 import { assessmentOf } from '../support/evidence.ts';
+import { aFence } from '../support/fence.ts';
 import { aRun } from '../support/run.ts';
 import { instant, now, west } from '../support/sessions.ts';
 
@@ -34,6 +35,7 @@ test.each([
     'sessions at a.example:6379, but writes may have been lost.',
   ],
   [summariseRun({ outcome: 'lossless' }, publishing({ configuration: 'c.example' })), 'c.example:6379, and no ack'],
+  [summariseRun({}, { verification: { fence: aFence } }), 'but it could not be confirmed that no write is lost.'],
   [summariseRun({ degraded: ['DNS'] }), 'what did not work.'],
   [summariseRun({ outcome: 'held', heldBy: 'Unanswered' }), 'stopped (Unanswered) without changing anything.'],
   [

@@ -7,7 +7,7 @@ import type { Outcome, PromotionCheck, Run } from '../../contract/execution.ts';
 import type { PageMove } from '../../contract/page.ts';
 import { getLastPromotionCheck, type RunState } from '../../contract/run-state.ts';
 import { mayBePartition, mayPrimaryBeServing } from '../../decision/partition.ts';
-import { getLossAtPromotion, hasEvidenceOfLoss } from '../../failover/outcome.ts';
+import { getLossAtPromotion, hasEvidenceOfLoss, isPauseUnconfirmed } from '../../failover/outcome.ts';
 import { getPublishedPrimary } from '../../health/signals.ts';
 import { wasWritable } from '../../health/situation.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
@@ -86,10 +86,15 @@ const getDataLossAdvice = (state: RunState): Advice | undefined => {
   return fence && fence.demotedAt === undefined
     ? withStatement(
         'StrayWrites',
-        advice`Restart the applications that are still connected to the cache in ${fence.region}. ${notifyDataOwnersAdvice}`,
+        advice`Restart the applications that are still connected to the cache in ${fence.region}. ${isPauseUnconfirmed(state) ? unconfirmedPauseAdvice : notifyDataOwnersAdvice}`,
       )
     : notifyDataOwnersAdvice;
 };
+
+const unconfirmedPauseAdvice = withStatement(
+  'MayLose',
+  'This run could not confirm that its writes stay paused until it is demoted. Notify the data owners if its SetTypeCmds metric shows writes before then, because they may be lost.',
+);
 
 /** The facts for a run that changed something: first the impact, then the remaining work. */
 export const describeChange = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'details'> => ({

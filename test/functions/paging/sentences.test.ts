@@ -418,6 +418,13 @@ const finished = (fence: Fence | undefined, seconds = 60): Page =>
     intent(2, { kind: 'switchover', fence }),
   );
 
+test.each([
+  ['This run could not confirm that its writes stay paused', {}],
+  ['writes may have been lost', { broken: 'b' }],
+])('a switchover that ends before the demotion says "%s" given %j', (words, breach) => {
+  expect(printed(composed(moved({ ...aFence, areRolesTrue: true, ...breach })).action)).toContain(words);
+});
+
 test.each<[wakes: boolean, what: string, Page]>([
   [true, 'its pause ended early', moved({ ...demoted, hasLapsed: true })],
   [true, 'a paused node was replaced', moved({ ...demoted, brokenBy: 'Replaced' })],
