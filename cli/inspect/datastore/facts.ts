@@ -14,7 +14,13 @@ import { isReconcileOwner } from '../../../functions/state/lock.ts';
 import { isInvalidParameter } from '../../../functions/state/published-parameter.ts';
 import { findMisroutedClients, getHighestPublished, listSelfReportedPrimaries } from './clients.ts';
 import { detectPartition, listFailoverProblems } from './failover-problems.ts';
-import { findCooldownEnd, findRegionInOutage, listActiveAlarms, listPagedProblems } from './open-problems.ts';
+import {
+  findCooldownEnd,
+  findRegionInOutage,
+  listActiveAlarms,
+  listPagedProblems,
+  type OpenProblem,
+} from './open-problems.ts';
 import { getReportedRole, type RegionStatus } from './read-region.ts';
 import type { Status } from './read-status.ts';
 import { findStandby } from './standby.ts';
@@ -37,6 +43,7 @@ export const collectStatusFacts = (status: Status): Facts => {
   const isAheadOfApi =
     published?.byHand && regions.some(({ group }) => valueOrUndefined(group)?.status === 'modifying');
   const { standby, detachingRegion } = findStandby(status);
+  const isSuccessorConfirmed = isContested && isTakeoverConfirmed(regions, primaries);
   return {
     availability: { ...availability, ...findMisroutedClients(status) },
     // If a cluster cannot be read, its lag has the same error.
@@ -54,7 +61,7 @@ export const collectStatusFacts = (status: Status): Facts => {
     regionWithUnknownRole: undefined,
     separated: published?.separated ? published.primaryRegion : undefined,
     successor: findUnreadableSuccessor(regions)?.epoch.region ?? (isContested ? published?.primaryRegion : undefined),
-    isSuccessorConfirmed: isContested && isTakeoverConfirmed(regions, primaries),
+    isSuccessorConfirmed,
     isContested,
     unpublished: isReplaced && !isAheadOfApi && primary !== published?.primaryRegion ? primary : undefined,
     regionsAwaitingApproval: filterRegions(
@@ -63,7 +70,9 @@ export const collectStatusFacts = (status: Status): Facts => {
     ),
     declinedTarget: filterRegions(regions, wasFailoverDeclined).find((region) => region === standby?.region),
     activity: findActivity(status),
-    problem: listPagedProblems(regions)[0],
+    problem: listPagedProblems(regions).find((problem) =>
+      isAdviceValid(problem, { availability, isSuccessorConfirmed }),
+    ),
     paused: filterRegions(regions, isPaused)[0],
     caveat: listWarnings(status)[0],
     deploymentState: getDeploymentState(regions),
@@ -71,6 +80,17 @@ export const collectStatusFacts = (status: Status): Facts => {
     stopped: undefined,
   };
 };
+
+/**
+ * gdf reads every Region, so it may know more than the Region that found a problem: that a suspected promotion has
+ * happened, or that applications could not write if they left the old primary.
+ */
+const isAdviceValid = (
+  { reason }: OpenProblem,
+  { availability, isSuccessorConfirmed }: Pick<Facts, 'availability' | 'isSuccessorConfirmed'>,
+): boolean =>
+  !(reason === 'PromotionPending' && isSuccessorConfirmed) &&
+  !(reason === 'NotDemoted' && availability.state === 'unserved');
 
 /**
  * A replaced primary still publishes itself, under an older epoch. A primary that publishes another Region may have

@@ -37,7 +37,7 @@ export const listOpenProblems = (status: Status): readonly OpenProblem[] => [
 
 export const listPagedProblems = (regions: readonly RegionStatus[]): readonly OpenProblem[] => {
   const problems = regions.flatMap(({ region, state: reconcileState }) =>
-    listOpenAlerts(valueOrUndefined(reconcileState)?.standing).map((problem) => ({ ...problem, region })),
+    listCurrentAlerts(valueOrUndefined(reconcileState)?.standing).map((problem) => ({ ...problem, region })),
   );
   return problems
     .toSorted((a, b) => getRank(a, problems) - getRank(b, problems))
@@ -46,6 +46,16 @@ export const listPagedProblems = (regions: readonly RegionStatus[]): readonly Op
       const section = getRunbookHeading(reason);
       return { region, reason, detail: getAlertDetail(problem), since, section, severity: getSeverity(problem) };
     });
+};
+
+/**
+ * An alert stays open after the last pass that found it, because its fault may continue under another name. Once that
+ * name is open too, the earlier alert and its advice are out of date.
+ */
+const listCurrentAlerts = (alerts: readonly ActiveAlert[] | undefined): readonly ActiveAlert[] => {
+  const openAlerts = listOpenAlerts(alerts);
+  const foundAlerts = openAlerts.filter(({ detail }) => detail !== undefined);
+  return foundAlerts.every(isPagedDaily) ? openAlerts : foundAlerts;
 };
 
 const getSeverity = (problem: ActiveAlert): Severity => {
