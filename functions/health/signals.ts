@@ -376,12 +376,12 @@ const getOtherRegionSignals = (
   const signals = getSignalsFromEvidence(evidence);
   const write = classifyTestWrite(remote, primary);
   if (write) return { ...signals, write, otherClusterReason: describeDnsTarget(observation) };
-  // During a promotion, the role that ElastiCache reports and the nodes' actual role change at different times.
+  // The role that ElastiCache reports and the nodes' actual role change at different times, in either direction.
   if (roles.here !== 'PRIMARY' && hasWritableNode(observation) && !isLocalStandalone(observation))
     return {
       localRegion,
       primary,
-      testWriteReason: `${localRegion} is becoming the primary, but ElastiCache does not report that yet`,
+      testWriteReason: `no test write to the published endpoint has succeeded, and a node in ${localRegion} is acting as a primary although ElastiCache does not report that`,
     };
   // This Region has taken over, but its clients are still pointed to a Region that it cannot reach.
   if (roles.here === 'PRIMARY' && isPrimaryUnreachableFromHere(remote) && groups.get(primary)?.outcome === 'dark')

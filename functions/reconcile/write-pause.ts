@@ -49,6 +49,18 @@ export const hasObsoleteRecord = (pass: PassView & Pick<ObservedPass, 'assessmen
   pass.assessment.health.name === 'served' &&
   !mayNeedPause(pass);
 
+/**
+ * Returns the record to keep after writes have been resumed. A switchover's record stays as an expired lease, because
+ * nothing else in this Region shows what the change in progress is.
+ */
+export const getEndedRecord = (
+  pause: WritePause,
+  { limit, at }: { readonly limit: PauseLimit | undefined; readonly at: number },
+): WritePause | undefined => {
+  if (limit) return { ...pause, endedBy: limit };
+  return pause.reason === 'switchover' ? { ...pause, until: at } : undefined;
+};
+
 /** Returns the address of this Region's cache. A cache may recover before its Region's ElastiCache API. */
 export const findLocalAddress = (observation: Observation): CacheAddress | undefined => {
   const { localRegion, member, localParameter, datastore } = observation;

@@ -34,12 +34,22 @@ export const detectNotDemoted = (pass: PlannedPass): Problem | undefined => {
   return {
     reason: 'NotDemoted',
     detail: `${scope} in ${localRegion} ${evidence}, although ElastiCache reports ${localRegion} as a secondary of ${primary}`,
-    // A restart helps only if the application can then find the new primary.
-    action:
-      getLocalParameter(observation)?.primaryRegion === primary
-        ? `Restart the applications that are still connected to the cache in ${localRegion}, so that they write to ${primary}.`
-        : `Keep writers away from ${localRegion}. Its parameter does not point to ${primary} yet.`,
+    action: adviseOnOldPrimary(observation, primary),
   };
+};
+
+/** A restart helps only if the application can then find the new primary, and write to it. */
+const adviseOnOldPrimary = (observation: Observation, primary: string): string => {
+  const { localRegion, touchResult, writeToHighest, groups } = observation;
+  const isPublishedHere = getLocalParameter(observation)?.primaryRegion === primary;
+  const write = isPublishedHere ? valueOrUndefined(touchResult)?.remote : writeToHighest;
+  const mayBeDown = write ? !write.wrote : groups.get(primary)?.outcome === 'dark';
+  // A pause lasts only while the new primary is known to be alive.
+  if (mayBeDown && !getObservedPause(observation))
+    return `${localRegion} cannot confirm that ${primary} accepts writes, so check that first. If it does, move your applications there. If not, leave them on ${localRegion}, and keep a copy of what they write.`;
+  return isPublishedHere
+    ? `Restart the applications that are still connected to the cache in ${localRegion}, so that they write to ${primary}.`
+    : `Keep writers away from ${localRegion}. Its parameter does not point to ${primary} yet.`;
 };
 
 const getShardCount = ({ member }: Observation): number => Math.max(1, valueOrUndefined(member)?.shards.length ?? 1);
@@ -85,7 +95,7 @@ const detectEndedPause = ({
  * Region is reason enough to page.
  */
 const detectUnexplainedChange = ({ observation, state }: PlannedPass): Problem | undefined => {
-  const { localRegion, groups, readAt } = observation;
+  const { localRegion, groups, incident, readAt } = observation;
   const unresponsiveRegions = listUnreachableMembers(observation).filter(
     (region) => groups.get(region)?.outcome === 'dark' && region !== getReplacedRegion(observation),
   );
@@ -96,9 +106,16 @@ const detectUnexplainedChange = ({ observation, state }: PlannedPass): Problem |
     getHighestReadEpoch(observation)?.region !== localRegion
   )
     return undefined;
+  const doubt = `${localRegion} cannot reach ${unresponsiveRegions.join(' or ')} to check whether it is being promoted`;
+  const { writePause: pause } = incident;
+  if (pause?.reason === 'switchover')
+    return {
+      reason: 'PromotionPending',
+      detail: `the write pause for the switchover to ${pause.to} has ended, and ${doubt}`,
+      action: `Check whether ${pause.to} has become the primary. If it has, send your applications there. Until then, stop the writers, or keep a copy of what they write.`,
+    };
   const since = formatDateTime(state?.changingSince ?? readAt);
-  const detail = `the Global Datastore has been modifying since ${since}, and ${localRegion} cannot reach ${unresponsiveRegions.join(' or ')} to check whether it is being promoted`;
-  return { reason: 'PromotionPending', detail };
+  return { reason: 'PromotionPending', detail: `the Global Datastore has been modifying since ${since}, and ${doubt}` };
 };
 
 /** A pass detects a change within this time, because the scheduler can start it at any second of the minute. */

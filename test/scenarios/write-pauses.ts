@@ -75,6 +75,20 @@ const ends = (name: string, about: string, act: (stage: Stage) => unknown, pages
   ...(pages && { expect: { pages } }),
 });
 
+/** The successor of a paused old primary fails. Nothing may then send applications to it. */
+const endsWithSuccessor = (name: string, about: string, fail: (stage: Stage) => unknown): Scenario => {
+  const scenario = ends(`when-the-successor-${name}`, about, fail, [`cannot confirm that ${standby} accepts writes`]);
+  const play = async (stage: Stage): Promise<void> => {
+    await scenario.play(stage);
+    expectNoPage(stage, /is becoming the primary|Restart the applications/);
+    await expectGdfOutput(stage, 'gdf status sessions', {
+      status: 1,
+      words: /^(?!.*Restart the applications).*NotDemoted/s,
+    });
+  };
+  return { ...scenario, play };
+};
+
 /** The old primary has been paused and demoted, and becomes the primary again. It must have its successor's writes. */
 const wayBack = (name: string, about: string, act: (stage: Stage) => Promise<unknown>): Scenario => ({
   name: `pause-then-${name}`,
@@ -192,8 +206,8 @@ export const writePauses: readonly Scenario[] = [
       expectNoPage(stage, /paused/);
     },
   },
-  ends('when-the-successor-is-lost', "the successor's Region is lost", ({ network }) => network.blackout(standby)),
-  ends('when-the-successor-hangs', "the successor's cache freezes", ({ caches }) => caches.pause(standby)),
+  endsWithSuccessor('is-lost', "the successor's Region is lost", ({ network }) => network.blackout(standby)),
+  endsWithSuccessor('hangs', "the successor's cache freezes", ({ caches }) => caches.pause(standby)),
   ends('with-gdf-pause', 'an operator runs the command in its page', async (stage) => {
     await untilPaged(stage, `gdf pause sessions --region ${home}`, 5 * minute);
     await expectGdfOutput(stage, `gdf pause sessions --region ${home} --until 30m`, {
@@ -282,7 +296,7 @@ export const writePauses: readonly Scenario[] = [
       await untilResumed(stage, 20 * second);
       expectNoPage(stage, /TakesNoWrites|checks-stopped|slow command/);
     },
-    expect: { promotions: 1, primary: standby },
+    expect: { promotions: 1, primary: standby, pages: ['could not confirm that its writes stay paused'] },
   },
   {
     name: 'switchover-outlasts-a-blind-pass',
@@ -324,8 +338,39 @@ export const writePauses: readonly Scenario[] = [
       await stays(stage, 'paused', 14.5 * minute);
       await untilResumed(stage, minute + nextPassMs);
       await stays(stage, 'unpaused', 3 * minute);
+      await expectGdfOutput(stage, 'gdf status sessions', {
+        status: 1,
+        words: /^(?!.*WritesPaused).*us-west-2 has taken over/s,
+      });
     },
-    expect: { promotions: 1, primary: standby, pages: ['PromotionPending'] },
+    expect: {
+      promotions: 1,
+      primary: standby,
+      pages: [
+        `PromotionPending: the write pause for the switchover to ${standby} has ended`,
+        'but new writes may be lost',
+      ],
+    },
+  },
+  {
+    name: 'pause-lifted-by-hand-needs-gdf-resume',
+    about: "An operator lifts a switchover's pause, and the old primary is demoted: gdf status advises gdf resume.",
+    shape: 'default',
+    dns: 'none',
+    play: async (stage) => {
+      await partitionDuringSwitchover(stage);
+      await untilPaged(stage, 'WritesPaused', 3 * minute);
+      await stage.people.setAutomationSwitch(home, 'off');
+      await untilPaged(stage, 'PromotionPending', 2 * nextPassMs);
+      stage.network.mend(home, standby);
+      await untilPaged(stage, 'AutomationOff', 2 * nextPassMs);
+      await expectGdfOutput(stage, 'gdf status sessions', {
+        status: 1,
+        words: /^(?!.*PromotionPending).*gdf resume sessions/s,
+      });
+      await expectGdfOutput(stage, 'gdf resume sessions', { status: 0, words: /us-east-1/ });
+    },
+    expect: { promotions: 1, primary: standby },
   },
   {
     name: 'pause-ends-when-a-switchover-loses-its-target',

@@ -126,6 +126,8 @@ export const buildOutageEndedPage = (
   } = facts;
   // Another difference may hide the separation reminder, so this page includes the rebuild steps.
   const isSeparated = remaining.includes('Separated');
+  // The cache that accepts writes may be the one that a promotion is replacing.
+  const isAtRisk = remaining.includes('PromotionPending');
   const [action, ...moreActions] = [
     emptiedScope && repopulateAdvice,
     isSeparated && rebuildAdvice,
@@ -136,8 +138,9 @@ export const buildOutageEndedPage = (
     datastore,
     region,
     outage,
-    headline: emptiedScope && `but ${emptiedScope} is empty`,
+    headline: emptiedScope ? `but ${emptiedScope} is empty` : isAtRisk ? 'but new writes may be lost' : undefined,
     clients: availability,
+    ...(isAtRisk && { summary: 'A promotion may still be in progress, which would discard new writes.' }),
     action,
     open: remaining.filter((name) => name !== 'Separated'),
     move: cutover && { stage: 'done', to: cutover.to },

@@ -1,5 +1,5 @@
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
-import type { NodeState, PauseLimit, WritePause } from '../../contract/write-pause.ts';
+import type { NodeState, WritePause } from '../../contract/write-pause.ts';
 import { assessObservation } from '../../health/assess-observation.ts';
 import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import { isSameEpoch } from '../../shared/epoch.ts';
@@ -13,6 +13,7 @@ import type { ObservedPass, Pass, ReconcilePorts } from '../pass.ts';
 import {
   type Cutover,
   findLocalAddress,
+  getEndedRecord,
   hasObsoleteRecord,
   isAliveForWitness,
   isSharedWithRun,
@@ -41,8 +42,10 @@ export const reviewPause = async (
   const plan = cutover && planPause({ cutover, previous: pause, nodes, at: pause.at, now: ports.clock.now() });
   const isShared = isSharedWithRun(observation, { pause, nodes });
   const limit = plan?.kind === 'resume' ? plan.limit : undefined;
-  if (plan?.kind !== 'pause' && (limit || !isShared))
-    return (await resume(ports, observation, { pause, endedBy: limit })) ? undefined : observed;
+  if (plan?.kind !== 'pause' && (limit || !isShared)) {
+    const ended = getEndedRecord(pause, { limit, at: observation.readFrom });
+    return (await resume(ports, observation, { pause, ended })) ? undefined : observed;
+  }
   await resumeReleasedNodes(ports, observation, { pause, nodes });
   if (plan?.kind !== 'pause') return observed;
   const writePause = await applyLease(ports, observation, { from: pause, to: plan.pause, isShared });
@@ -167,10 +170,10 @@ const readPermission = async (
 const resume = async (
   ports: ReconcilePorts,
   observation: Observation,
-  end: { readonly pause: WritePause; readonly endedBy?: PauseLimit | undefined },
+  end: { readonly pause: WritePause; readonly ended?: WritePause | undefined },
 ): Promise<boolean> => {
   const hasResumed = await endPause(ports, observation, end);
-  const fields = { datastore: observation.name, limit: end.endedBy };
+  const fields = { datastore: observation.name, limit: end.ended?.endedBy };
   if (hasResumed) ports.log.info('writes resumed', fields);
   else ports.log.warn('could not resume writes', fields);
   return hasResumed;

@@ -1,6 +1,6 @@
 import type { CacheAddress } from '../../contract/fence.ts';
 import type { Incident } from '../../contract/journal.ts';
-import type { PauseLimit, PauseRequest, PauseResponse, WritePause } from '../../contract/write-pause.ts';
+import type { PauseRequest, PauseResponse, WritePause } from '../../contract/write-pause.ts';
 import type { Ports } from '../../ports.ts';
 import { attemptOrUnknown } from '../../shared/call-result.ts';
 import type { MemberView } from '../../views.ts';
@@ -30,17 +30,17 @@ export const invokePause = async (
 };
 
 /**
- * Resumes writes, and then deletes the record, or keeps it with the limit that ended the pause. Returns false if a node
- * may still be paused. The record then stays, so that the next pass tries again.
+ * Resumes writes, and then deletes the record, or replaces it with `ended`. Returns false if a node may still be
+ * paused. The record then stays, so that the next pass tries again.
  */
 export const endPause = async (
   ports: PausePorts,
   context: DatastoreContext,
-  { pause, endedBy }: { readonly pause: WritePause; readonly endedBy?: PauseLimit | undefined },
+  { pause, ended }: { readonly pause: WritePause; readonly ended?: WritePause | undefined },
 ): Promise<boolean> => {
   const { nodes } = await invokePause(ports, context, { at: pause.at, nodes: pause.nodes, act: 'resume' });
   if (!pause.nodes.every(({ shard }) => nodes.some((node) => node.shard === shard))) return false;
-  await ports.journal.updateWritePause(context.name, { from: pause, to: endedBy && { ...pause, endedBy } });
+  await ports.journal.updateWritePause(context.name, { from: pause, to: ended });
   return true;
 };
 

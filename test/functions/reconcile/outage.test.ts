@@ -251,6 +251,11 @@ test.each<[what: string, AppliedPass, Outage, news: Partial<DuePage> | undefined
   expect(duePage(applied, { outage, now })).toEqual(news && expect.objectContaining(news));
 });
 
+test('the end of an outage warns that a pending promotion would discard new writes', () => {
+  const news = duePage(served({}, knowing('PromotionPending', 100)), { outage: over(began), now });
+  expect(news?.page).toMatchObject({ headline: 'but new writes may be lost', open: ['PromotionPending'] });
+});
+
 test.each([
   [true, [began]],
   [false, [paged('over', 150), paged('began', 100)]],

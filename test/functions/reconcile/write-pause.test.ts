@@ -7,6 +7,7 @@ import { buildPassState } from '../../../functions/reconcile/pass-state.ts';
 import { withWritePause } from '../../../functions/reconcile/pause-problems.ts';
 import {
   findLocalAddress,
+  getEndedRecord,
   hasObsoleteRecord,
   isAliveForWitness,
   isSharedWithRun,
@@ -306,6 +307,13 @@ test("a switchover's pause is paged only while its target does not respond", () 
     reason: 'WritesPaused',
     commands: [resumeCommand],
   });
+});
+
+test("an ended pause keeps its record only if it hit a limit or was a switchover's", () => {
+  const end = { limit: undefined, at: now };
+  expect(getEndedRecord(pause, end)).toBeUndefined();
+  expect(getEndedRecord(pause, { ...end, limit: 'memory' })).toEqual({ ...pause, endedBy: 'memory' });
+  expect(getEndedRecord(switchoverPause, end)).toEqual({ ...switchoverPause, until: now });
 });
 
 test('the pages say if a limit has ended the pause', () => {

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Intent, ReconcileMemory } from '../../../functions/contract/journal.ts';
+import type { WritePause } from '../../../functions/contract/write-pause.ts';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
 import { listFailoverBlockers, listOpenAlerts, reviewAlerts } from '../../../functions/problems/active-alerts.ts';
 import type { PlannedPass } from '../../../functions/reconcile/pass.ts';
@@ -50,8 +51,19 @@ test.each<[what: string, Facts, words: string | undefined]>([
 
 test('NotDemoted advises a restart only if the parameter here leads to the new primary', () => {
   const todoWith = (region: string) =>
-    detectNotDemoted(pass({ mine: recordOf(region, 1), rest: nodes(['0']) }))?.action;
+    detectNotDemoted(pass({ mine: recordOf(region, 1), rest: { ...nodes(['0']), ...eastWrites } }))?.action;
   expect([east, west].map(todoWith)).toEqual([saying('Restart'), saying('Keep writers away')]);
+});
+
+const eastFails = { reach: 'unreachable', wrote: false } as const;
+
+test.each<[what: string, Facts, words: string]>([
+  ['accepts a test write', { other: failed('dark'), rest: eastWrites }, 'Restart'],
+  ['fails a test write', { rest: { touchResult: answered(touchAnswer({ remote: eastFails })) } }, 'cannot confirm'],
+  ['fails it before it is published here', { mine: recordOf(west, 1), rest: { writeToHighest: eastFails } }, 'cannot'],
+  ['is unreachable', { mine: recordOf(west, 1), other: failed('dark') }, 'cannot confirm that us-east-1 accepts'],
+])('NotDemoted sends applications only to a working primary: it %s', (_, facts, words) => {
+  expect(detectNotDemoted(pass({ ...facts, rest: { ...facts.rest, ...nodes(['0']) } }))?.action).toContain(words);
 });
 
 test('gdf shows NotDemoted before its page, and its shard is not paged a second time', () => {
@@ -80,9 +92,23 @@ const switching = (parts: Partial<Intent>, rest: Partial<Observation> = eastWrit
   rest: { ...noted(intent(2, { kind: 'switchover', calledAt: at, fence: aFence, ...parts })), ...rest },
 });
 const outage = { since: at, told: [{ topic: 'over', at }], replaced: east, revision: 1 };
+const endedPause: WritePause = {
+  reason: 'switchover',
+  to: east,
+  cutover: aFence.mark,
+  since: at,
+  until: ago(30),
+  at: aFence.at,
+  nodes: [],
+};
 
 test.each<[what: string, Facts, words: string | undefined]>([
   ['is found if a secondary is unreachable during a change', alone(), 'cannot reach us-east-1'],
+  [
+    'says that the pause of a switchover has ended',
+    alone({ incident: { datastore: 'sessions', writePause: endedPause } }),
+    'the write pause for the switchover to us-east-1 has ended',
+  ],
   ['is found in a failback', alone(noted(intent(2, { publishedAt: instant(ago(200)) }))), 'cannot reach'],
   ['is not found while the local promotion settles', alone(noted(intent(2))), undefined],
   ['is not found for a Region that is still lost', alone({ incident: { datastore: 'sessions', outage } }), undefined],
