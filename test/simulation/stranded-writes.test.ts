@@ -106,7 +106,8 @@ test('writes that stop soon after the first backup are backed up before gdf clea
     stop();
     const stoppedAt = stage.now();
     await wait(stage, 4);
-    expect((await gdf('gdf status')).text).not.toMatch(load);
+    for (const line of ['gdf status', `gdf cleanup ${original.id} --dry-run`])
+      expect((await gdf(line)).text).not.toMatch(load);
     await wait(stage, 10);
     const [last] = (await listBackups(gdf)).old;
     expect(Date.parse(String(last?.dataFrom))).toBeGreaterThan(stoppedAt);
@@ -157,24 +158,27 @@ test('a failed backup of an old cluster opens no incident, and is retried', () =
     expect((await listBackups(gdf)).old).toHaveLength(1);
   }));
 
-test('gdf backup takes one on request, its dry run agrees, and the cluster stays idle for gdf cleanup', () =>
-  told(inShape(), async (stage, gdf) => {
-    const both = async (line: string) => [await gdf(`${line} --dry-run`), await gdf(line)];
-    for (const line of [`gdf backup catalog --region ${away}`, 'gdf backup catalog-usw2'])
-      expect(await both(line)).toMatchObject([saying(1, /No backup can be/), saying(1, /No backup can be/)]);
-    await strandOneWrite(stage, gdf);
-    await wait(stage, 25);
-    for (const line of [`gdf backup catalog --region ${home}`, `gdf backup ${original.id}@${home}`]) {
-      const results = await both(line);
-      expect(results).toMatchObject([saying(0, /Would back up the old cluster/), saying(0, load)]);
-    }
-    expect(await both(`gdf backup ${original.id} --accept`)).toMatchObject([{ status: 2 }, { status: 2 }]);
-    expect(await gdf('gdf backup catalog-usw2')).toMatchObject(saying(0, /catalog-\d{12} is complete/));
-    expect((await listBackups(gdf)).old).toHaveLength(3);
-    await wait(stage, 2);
-    const [plan] = JSON.parse((await gdf(`gdf cleanup ${original.id} --dry-run --json`)).result);
-    expect(plan).toMatchObject({ outcome: 'planned', summary: 'delete' });
-  }));
+test.each<Shape>(['spares', 'serverless'])(
+  '%s: gdf backup takes one on request, its dry run agrees, and the cluster stays idle for gdf cleanup',
+  (shape) =>
+    told(inShape(shape), async (stage, gdf) => {
+      const both = async (line: string) => [await gdf(`${line} --dry-run`), await gdf(line)];
+      for (const line of [`gdf backup catalog --region ${away}`, 'gdf backup catalog-usw2'])
+        expect(await both(line)).toMatchObject([saying(1, /No backup can be/), saying(1, /No backup can be/)]);
+      await strandOneWrite(stage, gdf);
+      await wait(stage, 25);
+      for (const line of [`gdf backup catalog --region ${home}`, `gdf backup ${original.id}@${home}`]) {
+        const results = await both(line);
+        expect(results).toMatchObject([saying(0, /Would back up the old cluster/), saying(0, load)]);
+      }
+      expect(await both(`gdf backup ${original.id} --accept`)).toMatchObject([{ status: 2 }, { status: 2 }]);
+      expect(await gdf('gdf backup catalog-usw2')).toMatchObject(saying(0, /catalog-\d{12} is complete/));
+      expect((await listBackups(gdf)).old).toHaveLength(3);
+      await wait(stage, 2);
+      const [plan] = JSON.parse((await gdf(`gdf cleanup ${original.id} --dry-run --json`)).result);
+      expect(plan).toMatchObject({ outcome: 'planned', summary: 'delete' });
+    }),
+);
 
 test("the workflow backs up neither the active cluster nor someone else's as an old one", () =>
   told(inShape(), async (stage, gdf) => {

@@ -6,11 +6,7 @@ import {
   describeClientWrites,
   strayWritesWarning,
 } from '../../../functions/backups/situation/old-cluster.ts';
-import {
-  adviseOnOngoingWrites,
-  adviseOnSavedWrites,
-  adviseOnStoppedWrites,
-} from '../../../functions/backups/situation/stranded-writes.ts';
+import { adviseOnOngoingWrites, adviseOnStoppedWrites } from '../../../functions/backups/situation/stranded-writes.ts';
 import { type Advice, advice, print } from '../../../functions/contract/advice.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import type { Region } from '../../../functions/contract/region.ts';
@@ -72,13 +68,13 @@ export const listOldClusterSteps = (cacheState: CacheState): readonly NextStep[]
   });
 };
 
-/** Says what an old cluster's latest backup has, and how to load it. Empty if there is none. */
+/** Says how to load an old cluster's latest backup, or that it lacks the write at `lastAt`. Empty if there is none. */
 export const listSavedWritesAdvice = (
   { name, oldClusterBackups = [] }: CacheState,
-  cluster: Cluster,
+  { region, id, lastAt = 0 }: Cluster & { readonly lastAt?: number | undefined },
 ): readonly Advice[] => {
-  const backup = findSavedWrites(oldClusterBackups, cluster);
-  return backup ? [adviseOnSavedWrites(name, { id: cluster.id, backup })] : [];
+  const backup = findSavedWrites(oldClusterBackups, { region, id });
+  return backup ? [adviseOnStoppedWrites(name, { region, id, backup, lastAt })] : [];
 };
 
 /** For the remaining tasks, which offer to delete these clusters. One with ongoing or overdue writes has its own note. */

@@ -109,7 +109,7 @@ export const listDataWarnings = (candidate: Candidate): readonly Advice[] => {
       ? []
       : [
           'An old cluster may have writes that the active one lacks. If you need them, keep it or its final snapshots.',
-          ...listSavedWritesAdvice(state, candidate),
+          ...listSavedWritesAdvice(state, { ...candidate, lastAt: valueOrUndefined(candidate.usage)?.lastWrittenAt }),
         ]),
     ...(hasOpenIncident(candidate)
       ? [`${id} has received writes since the cutover. Check that no scheduled job still uses it.`]

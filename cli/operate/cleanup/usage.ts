@@ -16,6 +16,8 @@ export interface Usage {
   readonly reportedAt: number | undefined;
   /** The last minute with a command on any node, including those of the health checks. */
   readonly lastUsedAt: number | undefined;
+  /** The last minute with a write or a script on a primary node. */
+  readonly lastWrittenAt?: number | undefined;
   /** The time since which every node has reported without a gap and without a write. */
   readonly unwrittenSince?: number | undefined;
   /** How long every node has reported without a gap and without a command, up to `reportedAt`. */
@@ -62,7 +64,7 @@ export const evaluateUsage = (metrics: ClusterMetrics, since = 0): Usage => {
   const unwrittenSince = findLastCommandOrGap(lastWrittenAt) + minuteMs;
   const primaries = latest.filter((_, index) => !nodes[index]?.isReplica);
   const keys = primaries.length > 0 ? sumValues(primaries) : undefined;
-  return { reportedAt, lastUsedAt, unwrittenSince, idleMs, maxCommands, keys };
+  return { reportedAt, lastUsedAt, lastWrittenAt, unwrittenSince, idleMs, maxCommands, keys };
 };
 
 /** Whether a command arrived in the last two minutes that CloudWatch has reported. Pure. */

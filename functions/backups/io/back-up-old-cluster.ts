@@ -27,7 +27,7 @@ import type { OldCluster } from '../situation/old-cluster.ts';
 import { toClusterHistory } from '../situation/slots.ts';
 import { buildSavedWritesPage } from '../situation/stranded-writes.ts';
 import { hasHadClients } from '../watch/cluster-record.ts';
-import { countKeys } from './count-keys.ts';
+import { countKeys, countKeysIfPassive } from './count-keys.ts';
 import { readAllBackups } from './read-backups.ts';
 import { toClusterRecordKey } from './records.ts';
 
@@ -122,7 +122,8 @@ const maxInternalKeysPerShard = 4;
 /** A snapshot needs no connection, so a cluster that rejects the functions or serves only its clients has `data` too. */
 const readContents = async (ports: WatchPorts, context: Context): Promise<'data' | 'empty' | 'unresponsive'> => {
   const { old } = context;
-  const { count } = await countKeys(ports, { ...context, passive: true }, old);
+  const count = await countKeysIfPassive(ports, context, old);
+  if (!count) return 'data';
   if (count.outcome !== 'answered')
     return count.outcome === 'refused' || old.usage?.writes?.isOngoing ? 'data' : 'unresponsive';
   // An exact count restarts the idle period that `gdf cleanup` waits for.

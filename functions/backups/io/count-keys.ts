@@ -1,4 +1,5 @@
 import type { Cluster } from '../../contract/backup-clusters.ts';
+import { getKindTraits } from '../../contract/kinds.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
 import { describeCommandFailure } from '../../shared/redis-errors.ts';
@@ -68,6 +69,19 @@ export const countKeys = async (
         },
       };
 };
+
+/**
+ * Counts the keys of a cluster that `gdf cleanup` may be waiting for. Returns undefined for a serverless cache, which
+ * has only DBSIZE. CloudWatch counts that as a client's read.
+ */
+export const countKeysIfPassive = async (
+  ports: Parameters<typeof countKeys>[0],
+  cacheEntry: LocalCache,
+  cluster: Cluster,
+): Promise<CountedCluster['count'] | undefined> =>
+  getKindTraits(cacheEntry.cache).hasNodes
+    ? (await countKeys(ports, { ...cacheEntry, passive: true }, cluster)).count
+    : undefined;
 
 /**
  * Counts the keys exactly, and finds out whether the cluster would reject a write without executing one. Any write to an

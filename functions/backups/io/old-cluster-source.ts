@@ -15,7 +15,7 @@ import { isSameCluster } from '../clusters.ts';
 import { isOldCluster } from '../old-clusters/writes.ts';
 import { isClusterAbsent } from '../parameter/trust.ts';
 import { toClusterHistory } from '../situation/slots.ts';
-import { countKeys } from './count-keys.ts';
+import { countKeysIfPassive } from './count-keys.ts';
 import { toClusterRecordKey } from './records.ts';
 
 /**
@@ -51,7 +51,7 @@ export const openOldClusterBackup = async (
   if (member.status === 'deleting') return { ...backup, unsupported: `${id} is being deleted` };
   if (!isOldCluster(cache, cluster, toClusterHistory(record)))
     return { ...backup, unsupported: `clients of ${name} are not known to have used ${id}` };
-  const keys = valueOrUndefined((await countKeys(ports, { ...entry, passive: true }, cluster)).count)?.keys;
+  const keys = valueOrUndefined(await countKeysIfPassive(ports, entry, cluster))?.keys;
   const source = {
     replicationGroupId: id,
     cluster: selectEndpoints(member, undefined).cluster,
