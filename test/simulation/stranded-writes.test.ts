@@ -172,6 +172,7 @@ test.each<Shape>(['spares', 'serverless'])(
         expect(results).toMatchObject([saying(0, /Would back up the old cluster/), saying(0, load)]);
       }
       expect(await both(`gdf backup ${original.id} --accept`)).toMatchObject([{ status: 2 }, { status: 2 }]);
+      expect(await gdf(`gdf backup catalog --region ${home} --accept`)).toMatchObject(saying(1, /only in us-west-2/));
       expect(await gdf('gdf backup catalog-usw2')).toMatchObject(saying(0, /catalog-\d{12} is complete/));
       expect((await listBackups(gdf)).old).toHaveLength(3);
       await wait(stage, 2);

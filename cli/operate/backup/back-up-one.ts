@@ -39,8 +39,8 @@ export const backUpOne = async (options: Options, givenName: string | undefined)
   );
   if (backupRegion === undefined || backupRegion === region)
     return backUpActive(session, options, { cache: name, region });
-  const isDatastore = findBackedUpDatastore(session.config, cache) !== undefined;
-  const clusters = (isDatastore ? [] : await readOldClusters(session, namedCache)).filter(
+  const mayMeanOldCluster = !options.accept && findBackedUpDatastore(session.config, cache) === undefined;
+  const clusters = (mayMeanOldCluster ? await readOldClusters(session, namedCache) : []).filter(
     (old) => old.region === region,
   );
   if (clusters.length > 1)
@@ -51,7 +51,7 @@ export const backUpOne = async (options: Options, givenName: string | undefined)
   return refuse(session, {
     cache: name,
     region,
-    reason: isDatastore ? reason : `${reason}, and gdf found no old cluster in ${region}`,
+    reason: mayMeanOldCluster ? `${reason}, and gdf found no old cluster in ${region}` : reason,
   });
 };
 
