@@ -13,7 +13,7 @@ import { type AccountCaches, describeIdConflict, hasIdConflict } from './select.
  */
 export const monthlyUsd = {
   /** With the `fast` profile. */
-  datastore: { first: 11.93, further: 7.46 },
+  datastore: { first: 11.9, further: 6.8 },
   /** With a spare in both Regions. `first` applies without datastores. */
   cache: { first: 3.86, further: 1.48 },
   /** Daily backups for a week in two Regions, and for the further week in which S3 keeps a deleted one. */
