@@ -5,7 +5,12 @@ import { promises as dns } from 'node:dns';
  * addresses that it learned at first. Commands that are in flight fail, or are sent again. Returns a function that stops it.
  *
  *     await followRecord(record, () => cluster.disconnect(true)); // ioredis
- *     await followRecord(record, () => (cluster.destroy(), cluster.connect())); // node-redis
+ *
+ *     await followRecord(record, async () => { // node-redis
+ *       cluster.destroy();
+ *       await cluster.connect();
+ *       await cluster.subscribe('news', listener); // destroy() has dropped every subscription
+ *     });
  */
 export const followRecord = async (record, reconnect, { resolver = dns, everyMs = 5000 } = {}) => {
   let [target] = await resolver.resolveCname(record);

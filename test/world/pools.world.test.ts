@@ -121,10 +121,14 @@ test('in cluster mode, every shard closes its connections, and clients follow a 
   const resolver = new Resolver();
   resolver.setServers([`127.0.0.1:${world.dnsPort}`]);
   const options = { resolver, everyMs: 50 };
-  const reconnectNodeRedis = () => {
+  const messages: string[] = [];
+  const subscribe = () => followers.nodeRedis.subscribe('news', (message) => messages.push(message));
+  const reconnectNodeRedis = async () => {
     followers.nodeRedis.destroy();
-    return followers.nodeRedis.connect();
+    await followers.nodeRedis.connect();
+    await subscribe();
   };
+  await subscribe();
   stops.push(
     await followRecord(record, () => followers.ioredis.disconnect(true), options),
     await followRecord(record, reconnectNodeRedis, options),
@@ -139,4 +143,8 @@ test('in cluster mode, every shard closes its connections, and clients follow a 
   await eventually(async () => String(await followers.read().catch(String)) === 'good,good');
   await followers.ioredis.set('item', 'new');
   expect(await followers.read()).toEqual(['new', 'new']);
+  await eventually(async () => {
+    await followers.ioredis.publish('news', 'moved');
+    return messages.includes('moved');
+  });
 });
