@@ -289,7 +289,8 @@ const wordings = {
   ClientWrites: define(
     { severity: 'loss', summary: 'A cutover needs --accept while the old cluster is receiving writes.' },
     { id: text },
-    ({ id }) => `${describeClientWrites(id)}, so a cutover needs --accept ("accept": true).`,
+    ({ id }) =>
+      `${describeClientWrites(id)}, so a cutover needs --accept ("accept": true). If a security group is blocking the health checks, a restore into that group will fail.`,
   ),
   OtherRun: define(
     { severity: 'warning' },
