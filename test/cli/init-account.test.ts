@@ -137,7 +137,7 @@ test('gdf init selects the only simple DNS record for the primary despite thrott
   ])
     expect(unwrapComments(written)).toMatch(line);
   for (const line of [
-    /ldgnf-sessions +us-west-2 +6.80 +failover to us-east-1 and daily backups, as sessions\nlone +us-east-1 +nothing yet: specify lone-use1/,
+    /ldgnf-sessions +us-west-2 +6.77 +failover to us-east-1 and daily backups, as sessions\nlone +us-east-1 +nothing yet: specify lone-use1/,
     /gdf deploy --config \S+\n$/,
   ])
     expect(err).toMatch(line);

@@ -13,7 +13,7 @@ import { type AccountCaches, describeIdConflict, hasIdConflict } from './select.
  */
 export const monthlyUsd = {
   /** With the `fast` profile. */
-  datastore: { first: 11.9, further: 6.8 },
+  datastore: { first: 11.9, further: 6.77, afterTenth: 6.83 },
   /** With a spare in both Regions. `first` applies without datastores. */
   cache: { first: 3.86, further: 1.48 },
   /** Daily backups for a week in two Regions, and for the further week in which S3 keeps a deleted one. */
@@ -46,9 +46,10 @@ export const formatProtectionTable = (accountCaches: AccountCaches, selection: S
 /** The monthly cost of an idle deployment with this many datastores and caches, in US dollars. Pure. */
 export const estimateMonthlyUsd = (datastores: number, caches: number): number => {
   const { datastore, cache } = monthlyUsd;
-  return datastores > 0
-    ? datastore.first + (datastores - 1) * datastore.further + caches * cache.further
-    : cache.first + (caches - 1) * cache.further;
+  if (datastores === 0) return cache.first + (caches - 1) * cache.further;
+  const upToTen = Math.min(datastores, 10);
+  const furtherDatastores = (upToTen - 1) * datastore.further + (datastores - upToTen) * datastore.afterTenth;
+  return datastore.first + furtherDatastores + caches * cache.further;
 };
 
 const buildDatastoreRows = ({ datastores, deployed }: AccountCaches, { found }: Selection): readonly string[][] =>
