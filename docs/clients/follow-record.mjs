@@ -18,6 +18,8 @@ export const followRecord = async (record, reconnect, { resolver = dns, everyMs 
   const check = async () => {
     const [latest] = await resolver.resolveCname(record);
     if (latest === target || isStopped) return;
+    // A failure may leave the client closed, so it must be reconnected even if the record is changed back.
+    target = undefined;
     await reconnect();
     target = latest;
   };
