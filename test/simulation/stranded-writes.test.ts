@@ -114,6 +114,15 @@ test('writes that stop soon after the first backup are backed up before gdf clea
     expect((await gdf('gdf status')).text).toContain(`gdf load catalog --backup ${last?.backup}`);
   }));
 
+test('a serverless cache is backed up without a command that gdf cleanup would take for a client', () =>
+  told(inShape('serverless'), async (stage, gdf) => {
+    await strandOneWrite(stage, gdf);
+    await wait(stage, 19);
+    expect((await listBackups(gdf)).old).toHaveLength(1);
+    const [plan] = JSON.parse((await gdf(`gdf cleanup ${original.id} --dry-run --json`)).result);
+    expect(plan).toMatchObject({ outcome: 'planned', summary: 'delete' });
+  }));
+
 test('a written cluster is backed up on schedule, and its last backup outlasts it by the retention period', () =>
   told(inShape(), async (stage, gdf) => {
     const { every = '', keep = 0 } = { ...stage.config.backups?.catalog };
