@@ -54,7 +54,7 @@ export const hideUnknownValue = (message: string): string =>
 /** Makes a message safe to print, whichever arguments it repeats. Pure. */
 export const sanitiseEchoedArguments = (message: string, args: readonly string[]): string => {
   // The arguments show where a password ends, even if it has characters that a URL would have to encode.
-  const credentials = args.flatMap((word) => word.match(/(?<=:\/\/).+@|(?<=[?&])password=.+/gs) ?? []);
+  const credentials = args.flatMap((word) => word.match(/(?<=:\/\/).+@|(?<=[?&,;] ?)password=.+/gis) ?? []);
   const hide = (text: string): string =>
     credentials.reduce((rest, secret) => rest.replaceAll(secret, secret.endsWith('@') ? '***@' : 'password=***'), text);
   return truncateEchoedArguments(hide(message), args.map(hide));

@@ -32,6 +32,11 @@ test('an error repeats only the start of a long argument', () => {
     );
 });
 
+test("an error hides the password of .NET's connection string", () => {
+  const word = 'cache.example.com:6379,Password=secret,ssl=true';
+  expect(sanitiseEchoedArguments(`no cache is named ${word}`, [word])).not.toContain('secret');
+});
+
 test('gdf --version prints the package version', async () => {
   expect(await runGdf(['--version'])).toEqual({ status: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/), err: '' });
 });

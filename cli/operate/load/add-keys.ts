@@ -2,9 +2,9 @@ import { UsageError } from '../../output/usage-error.ts';
 import { readKeys } from './files.ts';
 import { hasExpired } from './key-counter.ts';
 import type { KeyGroup } from './key-groups.ts';
-import type { Plan } from './plan.ts';
+import type { Plan, PlannedFile } from './plan.ts';
 import type { RdbKey } from './rdb/parser.ts';
-import { createRefusals, largeValueBytes, refusalCauses } from './refusals.ts';
+import { createRefusals, explainUndecodable, largeValueBytes, refusalCauses } from './refusals.ts';
 import { type Selection, toTargetKeys } from './selection.ts';
 import { explainEviction, explainLowMemory } from './target/errors.ts';
 import { countKeysThatFit, type NodeState } from './target/node-state.ts';
@@ -37,6 +37,7 @@ interface LoadContext {
 
 /** The state of a running load. */
 interface Progress {
+  readonly file: PlannedFile;
   readonly counts: Counts;
   readonly refuse: (key: RdbKey, cause: string) => void;
   readonly readState: (shard: Shard) => Promise<NodeState>;
@@ -56,7 +57,8 @@ export const addKeys = async (plan: Plan, context: LoadContext): Promise<LoadRes
         const missing = refused.dropOutdated(keys.filter(({ index }) => file.missing.has(index)));
         const unexpired = missing.filter((key) => !hasExpired(key, now));
         counts.expired += missing.length - unexpired.length;
-        const progress: Progress = { counts, readState, refuse: (key, cause) => refused.add({ ...key, db }, cause) };
+        const refuse: Progress['refuse'] = (key, cause) => refused.add({ ...key, db }, cause);
+        const progress: Progress = { file, counts, readState, refuse };
         return target.forEachShard(toTargetKeys(selection, unexpired), (shard, own) =>
           addToShard(shard, own, progress),
         );
@@ -126,10 +128,10 @@ const addLargeKey = async (shard: Shard, key: RdbKey, progress: Progress): Promi
 };
 
 /** Counts a reply. Returns false if it must end the load. */
-const record = (key: RdbKey, reply: Reply | undefined, { counts, refuse }: Progress): boolean => {
+const record = (key: RdbKey, reply: Reply | undefined, { file, counts, refuse }: Progress): boolean => {
   if (reply === 'OK') counts.added += 1;
   else if (isExisting(reply)) counts.existing += 1;
-  else if (isUndecodable(reply)) refuse(key, refusalCauses.undecodable);
+  else if (isUndecodable(reply)) refuse(key, explainUndecodable(file));
   else return false;
   return true;
 };

@@ -1,4 +1,4 @@
-import { findWordEnd } from './key-names.ts';
+import { dropLastWord, findWordEnd } from './key-names.ts';
 import type { KeyType } from './rdb/encodings.ts';
 import type { RdbKey } from './rdb/parser.ts';
 
@@ -82,7 +82,17 @@ export const createKeyGroups = (): KeyGroups => {
     group.largestBytes = Math.max(group.largestBytes, key.uncompressedBytes);
     return group;
   };
-  return { add, list };
+  return { add, list: () => hideUnsharedWords(hideUnsharedWords(list())) };
+};
+
+/** A later word that only one key has may be a person's name or a token. Each call removes one word. Pure. */
+const hideUnsharedWords = (groups: readonly KeyGroup[]): readonly KeyGroup[] => {
+  const isShared = (prefix: string): boolean => countKeys(groups.filter((each) => each.prefix.startsWith(prefix))) > 1;
+  return mergeGroups(
+    groups.map((group) =>
+      group.keys > 1 || isShared(group.prefix) ? group : { ...group, prefix: dropLastWord(group.prefix) },
+    ),
+  );
 };
 
 const noGroups: readonly KeyGroup[] = [];

@@ -18,7 +18,18 @@ export const findWordEnd = (name: string, start: number): number => {
 /** Returns the first word, or an empty string. */
 export const findPrefix = (name: string): string => name.slice(0, findWordEnd(name, 0));
 
-export const formatPrefix = (prefix: string): string => (prefix === '' ? 'other names' : `${decodeName(prefix)}*`);
+export const formatPrefix = (prefix: string): string => (prefix === '' ? 'other names' : `${shortenPrefix(prefix)}*`);
+
+/** A token can consist of letters alone. Unlike a long word of a prefix, it has no separator or change of case. */
+export const shortenPrefix = (prefix: string): string =>
+  decodeName(prefix.replace(/[a-z]{16,}|[A-Z]{16,}/g, (letters) => `${letters.slice(0, 4)}*`));
+
+/** Returns a prefix without its last word, unless that is its only one. */
+export const dropLastWord = (prefix: string): string => {
+  const firstEnd = findWordEnd(prefix, 0);
+  const secondEnd = findWordEnd(prefix, firstEnd);
+  return prefix.slice(0, secondEnd < prefix.length ? secondEnd : firstEnd);
+};
 
 /** Cuts off what could be a token. */
 export const shortenName = (name: string): string => decodeName(name.replace(/([\w+/=-]{4})[\w+/=-]{12,}/g, '$1*'));

@@ -1,5 +1,5 @@
 import { createKeyGroups, type KeyGroup } from './key-groups.ts';
-import type { RdbKey } from './rdb/parser.ts';
+import type { RdbKey, RdbSummary } from './rdb/parser.ts';
 
 // One value that a server does not take must not hold back the others: each repeat would stop at the same key.
 
@@ -17,8 +17,13 @@ export const refusalCauses = {
   aboveLimit: "above the server's proto-max-bulk-len or client-query-buffer-limit",
   noMemory: 'too large for the free memory',
   undecodable: 'the server cannot decode it: check its version and modules',
+  unverified: 'the server cannot decode it, and its file may be damaged: use another backup',
   outdated: "a newer file's value was refused",
 } as const;
+
+/** Without a checksum, the server is the first to notice a damaged value. Pure. */
+export const explainUndecodable = ({ hasChecksum }: Pick<RdbSummary, 'hasChecksum'>): string =>
+  hasChecksum ? refusalCauses.undecodable : refusalCauses.unverified;
 
 /** The keys that a load has refused, by the backup's database. */
 export interface Refusals {

@@ -95,6 +95,16 @@ test('an encoding is loaded if the engine has it, and is otherwise refused befor
   else await expectRefusal(result, 'keys of type hash, which need Valkey 9');
 });
 
+test('a path hash needs Valkey 9.2, and does not keep the other keys from loading', async () => {
+  const records = [23, 'routes:1', 1, '/api', 1, 'backend', 'a', 0, 'sess:1', 'b'];
+  const fromValkey = servers.writeFile(buildRdb('VALKEY081', ...records));
+  expect((await load(fromValkey, target.url, { exclude: ['routes:*'] })).text).toContain('Added 1 key.');
+  if (!/valkey_version:(9\.[2-9]|\d\d)/.test(await target.client.info()))
+    expect((await load(fromValkey, target.url)).text).toContain(
+      'routes:* keys of type pathhash, which need Valkey 9.2',
+    );
+});
+
 test("a server's error is shown without the key that it quotes", async () => {
   const server = await servers.start('--rename-command', 'RESTORE', 'OTHER');
   await expectRefusal(load(file, server.url), 'rejected RESTORE: ERR unknown command', server);

@@ -35,7 +35,24 @@ test.each([
   ['eyJhbGciOiJIUzI1NiJ9.eyJzdWIi', ''],
   ['4f9a0c1e:cart', ''],
 ])('%s has the prefix "%s"', (name, prefix) => {
-  expect(group([name])).toEqual({ [prefix]: 1 });
+  expect(group([name, name])).toEqual({ [prefix]: 2 });
+});
+
+test('a later word is shown only if several keys have it', () => {
+  const names = ['reset:alice.smith.jones@example.com', 'shop:cart:alice:1', 'shop:cart:bob:1'];
+  expect(group(names)).toEqual({ 'reset:': 1, 'shop:cart:': 2 });
+});
+
+test('a token of letters is cut short, but a long prefix of several words is not', async () => {
+  const file = servers.writeFile(
+    buildRdb('REDIS0010', 0, `${'qwertyui'.repeat(4)}:1`, '', 0, 'laravel_database_cache:1', ''),
+  );
+  const { url } = await servers.start();
+  const [{ text }, { json }] = await Promise.all(
+    (['text', 'json'] as const).map((output) => load(file, url, { dryRun: true, output })),
+  );
+  expect(text).toMatch(/laravel_database_cache:\*.*\nqwer\*:\*/);
+  expect(JSON.stringify(json)).not.toContain('qwert');
 });
 
 test('a prefix loses a word that gives more than 50 variants, in whatever order the keys come', async () => {
@@ -46,7 +63,7 @@ test('a prefix loses a word that gives more than 50 variants, in whatever order 
   const all = [...names, ...names, 'user:1', 'app:lock:1'];
   const expected = {
     ...Object.fromEntries(listWords(50).map((word) => [`shop:${word}:`, 2])),
-    ...{ 'user:': 103, 'app:cart:': 102, 'app:lock:': 1 },
+    ...{ 'user:': 103, 'app:cart:': 102, 'app:': 1 },
   };
   await fc.assert(
     fc.property(fc.shuffledSubarray(all, { minLength: all.length }), (shuffled) => {
@@ -77,7 +94,7 @@ test('beyond 1,000 groups, keys are still counted, and keep their reason', () =>
 test('the table has 30 rows: queues in at most half of them, then the bulk and keys that never expire', async () => {
   const expiring = (name: string) => [253, 0, 0, 0, 0x7f, 0, name, ''];
   const records = [
-    ...listWords(18).map((word) => [0, `bull:${word}:id`, '']),
+    ...listWords(18).map((word) => [0, `bull:${word}:id`, '', 1, `bull:${word}:wait`, 1, '1']),
     ...listWords(40).map((word) => expiring(`${word}:1`)),
     ...listWords(10).map((word) => expiring(`sess:1${word}`)),
     ...['page:1', 'page:2'].map(expiring),
@@ -86,6 +103,6 @@ test('the table has 30 rows: queues in at most half of them, then the bulk and k
   const file = servers.writeFile(buildRdb('REDIS0010', ...records.flat()));
   const { text } = await load(file, (await servers.start()).url, { dryRun: true });
   expect(text).toMatch(
-    /action\n(bull:.*left out.*\n){15}sess:\* .*\nlock:\* .*\npage:\* .*\n(.*add 1\n){12}and 31 more groups with 31 keys \(3 with no expiry\), which --json/,
+    /action\n(bull:.*left out.*\n){15}sess:\* .*\nlock:\* .*\npage:\* .*\n(.*add 1\n){12}and 31 more groups with 34 keys \(6 with no expiry\), which --json/,
   );
 });

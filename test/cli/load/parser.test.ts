@@ -56,7 +56,7 @@ test.each([
 });
 
 test.each([
-  ['a newer encoding', buildRdb('VALKEY081', 23, 'a', 0), 'type 23 in the format VALKEY081'],
+  ['a newer encoding', buildRdb('VALKEY081', 24, 'a', 0), 'type 24 in the format VALKEY081'],
   ["Valkey's encoding in a file of Redis", buildRdb('REDIS0080', 22, 'a', 0), 'type 22'],
   ['only commands', Buffer.from('*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n'), 'is an append-only file'],
   ['a slot import', buildRdb('VALKEY080', 243), 'during a slot migration'],

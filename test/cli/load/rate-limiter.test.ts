@@ -27,7 +27,7 @@ test('two shards together send no part before its turn, and no part takes much o
   let sent = 0;
   const sendAll = async () => {
     const all: number[] = [];
-    for await (const part of limiter(items, () => 2)) {
+    for await (const part of limiter.pace(items, () => 2)) {
       // A timer can fire a millisecond early.
       expect(performance.now() - startedAt).toBeGreaterThan(sent - 5);
       expect(part.length).toBeLessThanOrEqual(25);
@@ -40,8 +40,10 @@ test('two shards together send no part before its turn, and no part takes much o
 });
 
 /** Loads 60 keys into a serverless cache that allows 20 in each part. `reject` may answer a part instead of the server. */
-const loadInParts = async (reject: (packet: Buffer) => string | false = () => false) => {
-  const files = [findLocalFile(await servers.createFile((client) => client.call('DEBUG', 'POPULATE', 60, 'sess')))];
+const loadInParts = async (reject: (packet: Buffer) => string | false = () => false, ...valueBytes: number[]) => {
+  const files = [
+    findLocalFile(await servers.createFile((client) => client.call('DEBUG', 'POPULATE', 60, 'sess', ...valueBytes))),
+  ];
   const keysPerPacket: number[] = [];
   const server = await servers.start();
   const url = await servers.startProxy(server, (packet, { gdf, cache }) => {
@@ -59,6 +61,19 @@ const loadInParts = async (reject: (packet: Buffer) => string | false = () => fa
 test("a serverless cache's maximum limits both lookups and writes", async () => {
   const { added, keysPerPacket } = await loadInParts();
   expect([added, Math.max(...keysPerPacket)]).toEqual([60, 20]);
+});
+
+test('a compressed value counts with its full size', async () => {
+  const { keysPerPacket } = await loadInParts(undefined, 3200);
+  expect(keysPerPacket.filter((count) => count > 0).at(-1)).toBe(5);
+});
+
+test('the rate is halved after throttling', async () => {
+  let part = 0;
+  const { added, keysPerPacket } = await loadInParts(
+    (packet) => packet.includes('value:') && ++part === 1 && '-ERR throttled\r\n'.repeat(20),
+  );
+  expect([added, ...keysPerPacket.filter((count) => count > 0).slice(-6)]).toEqual([60, 20, 20, 10, 10, 10, 10]);
 });
 
 test.each([

@@ -1,6 +1,6 @@
 import type { LoadResult } from '../add-keys.ts';
 import { countKeys, type KeyGroup } from '../key-groups.ts';
-import { decodeName } from '../key-names.ts';
+import { shortenPrefix } from '../key-names.ts';
 import { getTargetDb } from '../selection.ts';
 import { formatKeys, type PlannedLoad } from './planned-load.ts';
 import { listWarnings } from './warnings.ts';
@@ -13,7 +13,7 @@ export const toJson = (load: PlannedLoad, result?: LoadResult): object => {
   const identify = ({ db, prefix, type, keys }: KeyGroup) => ({
     db,
     targetDb: getTargetDb(selection, db),
-    prefix: decodeName(prefix),
+    prefix: shortenPrefix(prefix),
     type,
     keys,
   });

@@ -4,7 +4,7 @@
  */
 import { type Cursor, damaged } from './cursor.ts';
 
-export type KeyType = 'string' | 'list' | 'set' | 'zset' | 'hash' | 'stream' | 'module';
+export type KeyType = 'string' | 'list' | 'set' | 'zset' | 'hash' | 'stream' | 'pathhash' | 'module';
 
 /** The first engine that reads each RDB version. Nothing before version 9 accepts `RESTORE … ABSTTL`. */
 export const enginesByVersion = {
@@ -12,6 +12,7 @@ export const enginesByVersion = {
   10: 'Redis OSS 7.0',
   11: 'Valkey or Redis OSS 7.2',
   80: 'Valkey 9',
+  81: 'Valkey 9.2',
 } as const;
 
 export interface Encoding {
@@ -128,6 +129,8 @@ const all: readonly Encoding[] = [
   { id: 20, type: 'set', version: 11, skip: string },
   { id: 21, type: 'stream', version: 11, skip: stream(3) },
   { id: 22, type: 'hash', version: 80, skip: repeated(string, string, time) },
+  // The layout is that of PathHashObject in https://github.com/tair-opensource/RedisShake
+  { id: 23, type: 'pathhash', version: 81, skip: repeated(string, pairs) },
 ];
 
 /** Lists the encodings of an engine's files, indexed by ID. Redis and Valkey use the IDs above 21 differently. */

@@ -10,24 +10,32 @@ export const defaultRate = 10_000;
 export const chooseServerlessRate = (maxEcpu = Number.POSITIVE_INFINITY): number =>
   Math.min(defaultRate, Math.floor(maxEcpu / 3));
 
-/** Splits the items into parts, and yields each when it may be sent. Concurrent calls share the rate. */
-export type RateLimiter = <Item>(
-  items: readonly Item[],
-  getCost: (item: Item) => number,
-) => AsyncIterable<readonly Item[]>;
+export interface RateLimiter {
+  /** Splits the items into parts, and yields each when it may be sent. Concurrent calls share the rate. */
+  readonly pace: <Item>(items: readonly Item[], getCost: (item: Item) => number) => AsyncIterable<readonly Item[]>;
+  /** Delays the next part by a cost that only a reply has shown. */
+  readonly charge: (cost: number) => void;
+  /** Halves the rate, down to a sixteenth. Call it after throttling, which shows that the costs are underestimated. */
+  readonly slowDown: () => void;
+}
 
 /** A whole batch at once could use up several seconds' allowance. */
 const partsPerSecond = 20;
 
-export const createRateLimiter = (rate: number): RateLimiter => {
-  let nextSendAt = 0;
-  const waitForTurn = async (cost: number): Promise<void> => {
-    const now = performance.now();
-    const sendAt = Math.max(now, nextSendAt);
-    nextSendAt = sendAt + (1000 * cost) / rate;
-    if (sendAt > now) await setTimeout(sendAt - now);
+export const createRateLimiter = (maxRate: number): RateLimiter => {
+  let [rate, nextSendAt] = [maxRate, 0];
+  const charge = (cost: number): void => {
+    nextSendAt = Math.max(performance.now(), nextSendAt) + (1000 * cost) / rate;
   };
-  return async function* (items, getCost) {
+  const waitForTurn = async (cost: number): Promise<void> => {
+    const waitMs = nextSendAt - performance.now();
+    charge(cost);
+    if (waitMs > 0) await setTimeout(waitMs);
+  };
+  const slowDown = (): void => {
+    rate = Math.max(rate / 2, maxRate / 16);
+  };
+  const pace: RateLimiter['pace'] = async function* (items, getCost) {
     let [start, cost] = [0, 0];
     for (const [index, item] of items.entries()) {
       cost += getCost(item);
@@ -37,4 +45,5 @@ export const createRateLimiter = (rate: number): RateLimiter => {
       [start, cost] = [index + 1, 0];
     }
   };
+  return { pace, charge, slowDown };
 };

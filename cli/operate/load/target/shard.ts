@@ -83,15 +83,15 @@ export class Shard {
     await this.#select(keys);
     const existing: RdbKey[] = [];
     // In cluster mode, the keys of one command must share a slot.
-    for await (const part of this.isServerless ? this.#options.serverlessLimiter(keys, () => 1) : [keys])
+    for await (const part of this.isServerless ? this.#options.serverlessLimiter.pace(keys, () => 1) : [keys])
       existing.push(...(await this.#lookUp(part, this.state.isCluster ? 1 : keysPerLookup)));
     return existing;
   }
 
   /** Yields the keys in parts, each when the rate allows it to be restored. */
   limitRate(keys: readonly RdbKey[]): AsyncIterable<readonly RdbKey[]> | Iterable<readonly RdbKey[]> {
-    const limiter = this.isServerless ? this.#options.serverlessLimiter : this.#replicationLimiter;
-    return limiter ? limiter(keys, countRestoreEcpus) : [keys];
+    if (this.isServerless) return this.#options.serverlessLimiter.pace(keys, countRestoreEcpus);
+    return this.#replicationLimiter?.pace(keys, countKilobytes) ?? [keys];
   }
 
   /** Returns the reply for each key. */
@@ -178,6 +178,7 @@ export class Shard {
       );
     });
     if (waitMs === undefined || !replies.some(isTransient)) return replies;
+    this.#options.serverlessLimiter.slowDown();
     await setTimeout(waitMs);
     const throttled = items.filter((_, index) => isTransient(replies[index]));
     // The waits grow only while nothing gets through.
@@ -188,7 +189,13 @@ export class Shard {
   }
 }
 
-const countRestoreEcpus = ({ name, start, end }: RdbKey): number => Math.max(1, (name.length + end - start) / 1000);
+const countKilobytes = ({ name, storedBytes }: RdbKey): number => Math.max(1, (name.length + storedBytes) / 1000);
+
+/**
+ * A serverless cache also bills the CPU time, which grows with a value's elements and its uncompressed size, as its
+ * memory does. https://aws.amazon.com/elasticache/pricing/
+ */
+const countRestoreEcpus = ({ memoryBytes }: RdbKey): number => Math.max(1, memoryBytes / 1000);
 
 const matchesError =
   (pattern: RegExp) =>
