@@ -1,8 +1,11 @@
 import { exec } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
 import http from 'node:http';
 import { connect, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
 import { pipeline } from 'node:stream';
 import { promisify } from 'node:util';
 import { PutParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
@@ -195,6 +198,26 @@ test.each([
   expect(await inCache(cache, readItems)).toEqual(items.with(0, 'newer'));
   expect(await inCache(cache, (client) => client.pexpiretime('item:1'))).toBe(expiresAt);
 });
+
+/** Damages two items, and runs the repair and then the undo command that it prints. */
+const repairAndUndo = async (cache: string, region: string = east): Promise<void> => {
+  const XDG_STATE_HOME = mkdtempSync(path.join(tmpdir(), 'state-'));
+  cleanup.add(async () => rmSync(XDG_STATE_HOME, { recursive: true }));
+  const live = cache === 'archive' ? 'sessions' : cache;
+  await inCache(live, addItems, region);
+  await inCache(live, (client) => Promise.all([client.set('item:1', 'bad'), client.set('item:2', 'bad')]), region);
+  const line = `load ${cache} --backup ${findFirstBackup(cache)} --match item:* --overwrite --yes`;
+  const { out } = await gdf(line, { XDG_STATE_HOME });
+  expect(out).toMatch(new RegExp(`^Overwrote 2 keys.*gdf backup ${live} `, 's'));
+  expect(await inCache(live, readItems, region)).toEqual(items);
+  expect(await inCache(live, (client) => client.pexpiretime('item:1'), region)).toBe(expiresAt);
+  await succeed(`${/gdf (load .*)/.exec(out)?.[1]?.replaceAll("'", '')} --yes`);
+  expect(await inCache(live, readItems, region)).toEqual(items.with(1, 'bad').with(2, 'bad'));
+};
+
+test.each(['sharded', 'serverless'])('the %s cache is repaired, and the printed command undoes that', (cache) =>
+  repairAndUndo(cache),
+);
 
 test("a serverless cache gets a third of its owner's ECPU maximum", async () => {
   const plan = await succeed('load serverless --dry-run');
@@ -391,6 +414,7 @@ test("a datastore's backup goes to its current primary, without the failover: ke
   await succeed('load archive --yes');
   expect(await inCache('sessions', readItems, west)).toEqual(items);
   expect(await inCache('sessions', (client) => client.exists('failover:old'), west)).toBe(0);
+  await repairAndUndo('archive', west);
 });
 
 test('after a restore, the keys go to the restored cluster', async () => {

@@ -6,8 +6,9 @@ import type { Plan, PlannedFile } from './plan.ts';
 import type { RdbKey } from './rdb/parser.ts';
 import { createRefusals, explainUndecodable, largeValueBytes, refusalCauses } from './refusals.ts';
 import { type Selection, toTargetKeys } from './selection.ts';
-import { explainEviction, explainLowMemory } from './target/errors.ts';
-import { countKeysThatFit, type NodeState } from './target/node-state.ts';
+import { explainLowMemory } from './target/errors.ts';
+import { createEvictionWatch, type EvictionWatch } from './target/eviction-watch.ts';
+import { countKeysThatFit } from './target/node-state.ts';
 import type { Reply } from './target/resp.ts';
 import { isExisting, isOutOfMemory, isUndecodable, type Shard } from './target/shard.ts';
 import type { Target } from './target/target.ts';
@@ -27,7 +28,7 @@ export interface LoadResult extends Readonly<Counts> {
   readonly problem: UsageError | undefined;
 }
 
-interface LoadContext {
+export interface LoadContext {
   readonly target: Target;
   readonly selection: Selection;
   /** Throws `UsageError` if clients have moved to another cluster. */
@@ -40,7 +41,7 @@ interface Progress {
   readonly file: PlannedFile;
   readonly counts: Counts;
   readonly refuse: (key: RdbKey, cause: string) => void;
-  readonly readState: (shard: Shard) => Promise<NodeState>;
+  readonly readState: EvictionWatch;
 }
 
 /** Adds the plan's missing keys. It changes no key that exists, so it can be interrupted anywhere, and repeated. */
@@ -77,18 +78,6 @@ export const addKeys = async (plan: Plan, context: LoadContext): Promise<LoadRes
     problem = error;
   }
   return { ...counts, refused: [...plan.refused, ...refused.list()], problem };
-};
-
-/** Returns a function that reads a shard's state, and throws once the shard has evicted a key or become a replica. */
-const createEvictionWatch = (): Progress['readState'] => {
-  const evictedKeys = new Map<Shard, number>();
-  return async (shard) => {
-    const state = await shard.readState();
-    shard.assertPrimary();
-    if (state.evictedKeys > (evictedKeys.get(shard) ?? state.evictedKeys)) throw explainEviction(shard.name);
-    evictedKeys.set(shard, state.evictedKeys);
-    return state;
-  };
 };
 
 const isLarge = ({ memoryBytes }: RdbKey): boolean => memoryBytes >= largeValueBytes;

@@ -1,4 +1,5 @@
-import { type BigIntStats, closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
+import { type BigIntStats, closeSync, constants, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { UsageError } from '../../output/usage-error.ts';
 import { InvalidRdb } from './rdb/cursor.ts';
@@ -16,8 +17,8 @@ export interface RdbFile {
 }
 
 interface KeyReader extends Omit<ParserOptions, 'size'> {
-  /** The keys' values are valid until the promise settles. */
-  readonly onKeys: (keys: readonly RdbKey[]) => Promise<void>;
+  /** The keys' values are valid until the promise settles. The summary has what came before them. */
+  readonly onKeys: (keys: readonly RdbKey[], summary: RdbSummary) => Promise<void>;
   readonly onBytes: (count: number) => void;
 }
 
@@ -26,13 +27,24 @@ export const readKeys = async (file: RdbFile, { onKeys, onBytes, ...options }: K
   try {
     const parser = new RdbParser({ ...options, size: file.size });
     for await (const count of file.read(() => parser.getSpace())) {
-      for (const keys of parser.parse(count)) await onKeys(keys);
+      for (const keys of parser.parse(count)) await onKeys(keys, parser.summary);
       onBytes(count);
     }
     return parser.summary;
   } catch (cause) {
     throw cause instanceof InvalidRdb ? new UsageError(`${file.name} ${cause.message}`, { cause }) : cause;
   }
+};
+
+/** A folder stands for its `.rdb` files, because an undo can have more than fit on a command line. Throws `UsageError`. */
+export const findLocalFiles = (paths: readonly string[]): readonly RdbFile[] => {
+  const all = paths.flatMap((path) => {
+    if (!withReadErrors(path, () => statSync(path)).isDirectory()) return path;
+    const names = withReadErrors(path, () => readdirSync(path)).filter((name) => name.endsWith('.rdb'));
+    if (names.length === 0) throw new UsageError(`--file: the folder ${path} has no .rdb file: check the path`);
+    return names.sort().map((name) => join(path, name));
+  });
+  return [...new Map(all.map((path) => [resolve(path), path])).values()].map(findLocalFile);
 };
 
 /** Throws `UsageError` unless the path is a readable file. */

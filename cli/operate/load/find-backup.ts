@@ -26,6 +26,7 @@ interface BackupRequest {
   readonly namedCache: readonly [string, BackedUpCache];
   readonly backup: string | undefined;
   readonly preferredRegion: Region;
+  readonly overwrite: boolean;
 }
 
 /** Chooses the backup as a restore would, in the first Region that has it. Throws `UsageError` if none has. */
@@ -71,6 +72,7 @@ const findOldClusterBackup = (
   {
     namedCache: [name, { keep, every }],
     backup: requested,
+    overwrite,
     listings,
   }: BackupRequest & { readonly listings: readonly RegionBackups[] },
 ): Source => {
@@ -88,7 +90,7 @@ const findOldClusterBackup = (
   }
   const { region, manifest, at } = copy;
   const warnings = [
-    `This backup is of the old cluster ${manifest.clusterId}. ${loadCaveat}`,
+    `This backup is of the old cluster ${manifest.clusterId}.${overwrite ? '' : ` ${loadCaveat}`}`,
     ...(copies.some(({ isDiscarded }) => isDiscarded)
       ? ['It has data that a rollback or an empty restore has discarded.']
       : []),

@@ -32,13 +32,17 @@ export interface KeyCounter {
   readonly summarise: () => KeyCounts;
 }
 
-const blockingValueBytes = 20_000_000;
+/** A value that takes this much memory blocks the server noticeably while it is decoded. */
+export const blockingValueBytes = 20_000_000;
 
-export const createKeyCounter = (selection: Selection, findQueue: (key: RdbKey) => Queue | undefined): KeyCounter => {
+export const createKeyCounter = (
+  selection: Selection,
+  { findQueue, now }: { readonly findQueue: (key: RdbKey) => Queue | undefined; readonly now: number },
+): KeyCounter => {
   const [groups, refused] = [createKeyGroups(), createKeyGroups()];
   const counts = { missing: 0, existing: 0, expired: 0, filtered: 0 };
   const [queues, included, databases] = [new Map<Queue, number>(), new Set<Queue>(), new Set<number>()];
-  const [now, unmatched] = [Date.now(), new Set(selection.patterns)];
+  const unmatched = new Set(selection.patterns);
   const admitFromLibrary = (key: RdbKey, queue: Queue): boolean => {
     if (selection.isIncluded?.(key.name)) {
       included.add(queue);

@@ -10,52 +10,68 @@ import { formatRepeatHint, formatResultLines } from './output/result-lines.ts';
 import { warnAboutUnknownLimit } from './output/warnings.ts';
 import { planLoad } from './plan.ts';
 import { withProgress } from './progress.ts';
-import type { Destination, LoadOptions } from './request.ts';
-import { resolveRequest } from './resolve-request.ts';
+import { repairKeys } from './repair/repair.ts';
+import type { ConnectedLoad, Destination, LoadOptions } from './request.ts';
+import { formatDestinationArguments, resolveRequest } from './resolve-request.ts';
 import { parseSelection } from './selection.ts';
+import { accessStrings } from './target/errors.ts';
 import { connectToTarget, type Target } from './target/target.ts';
 
-/** Adds a backup's missing keys to a running cache. Returns the exit status. Throws `UsageError` only before any write. */
+/** Runs `gdf load`, and returns the exit status. Throws `UsageError` only before any write. */
 export const loadKeys = async (options: LoadOptions, prompter: Prompter): Promise<number> => {
   const selection = parseSelection(options);
-  const request = await resolveRequest(options);
+  const { source, ...request } = await resolveRequest(options);
   const { destination, target, problem } = await connect(request.destination, options);
   if (problem && !options.dryRun) throw problem;
   try {
-    const [{ source }, { files }, shards] = [request, request.source, target?.shards ?? []];
+    const destinationArguments = destination ? formatDestinationArguments(destination, options) : '';
+    const load = {
+      source,
+      destination,
+      destinationArguments,
+      selection,
+      target,
+      shards: target?.shards ?? [],
+      problem,
+    };
     // The plan's own lookups can already use up the cache's allowance.
-    const unknownLimit = warnAboutUnknownLimit({ shards, destination });
+    const unknownLimit = warnAboutUnknownLimit(load);
     if (unknownLimit) prompter.printMessage(warning(unknownLimit));
-    const plan = await withProgress({ label: 'Checking', files }, (onBytes) =>
-      planLoad({ files, selection, target, onBytes }),
-    );
-    const load = { source, destination, selection, shards, plan: { ...plan, problem: problem ?? plan.problem } };
-    if (options.dryRun || !destination || !target) return printDryRun(load, { ...prompter, ...options });
-    if (plan.problem) throw plan.problem;
-
-    prompter.printMessage(...formatPlanLines(load, Date.now()));
-    if (plan.missing > 0)
-      await prompter.confirm(`This adds ${formatKeys(plan.missing)} to ${destination.name}.`, destination.name);
-    const assertInUse = async (): Promise<void> => destination.cache?.assertInUse();
-    const result = await withInterruptWarning(`The load is incomplete. ${formatRepeatHint(source)}`, () =>
-      withProgress({ label: 'Loading', files }, (onBytes) =>
-        addKeys(plan, { target, selection, assertInUse, onBytes }),
-      ),
-    );
-    if (options.output === 'json') prompter.printData(toJson(load, result));
-    else prompter.print(...formatResultLines(load, result));
-    return getExitStatus(result);
+    return await (options.overwrite ? repairKeys : addMissingKeys)(load, options, prompter);
   } finally {
     target?.close();
   }
 };
 
+const addMissingKeys = async (connected: ConnectedLoad, options: LoadOptions, prompter: Prompter): Promise<number> => {
+  const { source, destination, selection, target, problem } = connected;
+  const { files } = source;
+  const plan = await withProgress({ label: 'Checking', files }, (onBytes) =>
+    planLoad({ files, selection, target, onBytes }),
+  );
+  const load = { ...connected, plan: { ...plan, problem: problem ?? plan.problem } };
+  if (options.dryRun || !destination || !target) return printDryRun(load, { ...prompter, ...options });
+  if (plan.problem) throw plan.problem;
+
+  prompter.printMessage(...formatPlanLines(load, Date.now()));
+  if (plan.missing > 0)
+    await prompter.confirm(`This adds ${formatKeys(plan.missing)} to ${destination.name}.`, destination.name);
+  const assertInUse = async (): Promise<void> => destination.cache?.assertInUse();
+  const result = await withInterruptWarning(`The load is incomplete. ${formatRepeatHint(source)}`, () =>
+    withProgress({ label: 'Loading', files }, (onBytes) => addKeys(plan, { target, selection, assertInUse, onBytes })),
+  );
+  if (options.output === 'json') prompter.printData(toJson(load, result));
+  else prompter.print(...formatResultLines(load, result));
+  return getExitStatus(result);
+};
+
 const connect = async (
   destination: Destination | UsageError,
-  { timeout }: LoadOptions,
+  { timeout, overwrite }: LoadOptions,
 ): Promise<{ readonly destination?: Destination; readonly target?: Target; readonly problem?: UsageError }> => {
   if (destination instanceof UsageError) return { problem: destination };
-  const target = await connectToTarget(destination.endpoint, timeout && timeout * 1000).catch(keepUsageError);
+  const options = { timeoutMs: timeout && timeout * 1000, accessString: accessStrings[overwrite ? 'repair' : 'load'] };
+  const target = await connectToTarget(destination.endpoint, options).catch(keepUsageError);
   return target instanceof UsageError ? { destination, problem: target } : { destination, target };
 };
 

@@ -2,11 +2,11 @@ import type { SlotRange } from '../../../functions/redis/hash-tags.ts';
 import { keepUsageError, UsageError } from '../../output/usage-error.ts';
 import { BitSet } from './bit-set.ts';
 import { type RdbFile, readKeys } from './files.ts';
+import { createFileInspector, maxInspectedBytes } from './inspect-files.ts';
 import { createKeyCounter, type KeyCounter, type KeyCounts } from './key-counter.ts';
-import { createQueueDetector, type Queue } from './queues.ts';
+import type { Queue } from './queues.ts';
 import type { RdbKey, RdbSummary } from './rdb/parser.ts';
 import { type Selection, toTargetKeys } from './selection.ts';
-import { createSlotGapFinder } from './slot-gap.ts';
 import { createTargetCheck, type TargetCheck } from './target/check.ts';
 import type { Target } from './target/target.ts';
 
@@ -31,29 +31,31 @@ export interface Plan extends KeyCounts {
 export interface PlannedFile extends RdbFile, Readonly<RdbSummary> {
   /** The indexes of the keys to add. A load sends no other key, so it does no more than the user has confirmed. */
   readonly missing: BitSet;
-  readonly existing: BitSet;
   /** The missing keys that are too large to load. */
   readonly refused: readonly Pick<RdbKey, 'db' | 'name'>[];
   /** The size of the largest value to add. */
   readonly largestValueBytes: number;
 }
 
+interface ClassifiedFile extends PlannedFile {
+  readonly existing: BitSet;
+}
+
 /** Verifies every file, and finds the keys that the target lacks. Writes nothing. Throws `UsageError` for a bad file. */
 export const planLoad = async (request: PlanRequest): Promise<Plan> => {
-  const [detector, slots] = [createQueueDetector(), createSlotGapFinder()];
+  const inspector = createFileInspector();
   const first = await classifyKeys(request, {
     findQueue: (key) => {
-      detector.inspect(key);
-      slots.inspect(key.name);
+      inspector.inspect(key);
       return undefined;
     },
   });
   // A queue's marker can come after its other keys, which were then counted as ordinary ones.
-  const findQueue = detector.finish();
+  const { findQueue, slotGap } = inspector.finish();
   const earlier = first.problem ? undefined : first.files;
   const plan = findQueue ? await classifyKeys(request, { findQueue, earlier }) : first;
   const files = plan.files.toSorted((a, b) => (b.savedAt ?? 0) - (a.savedAt ?? 0));
-  return { ...plan, ...(plan.problem && assumeMissing(plan)), files, slotGap: slots.finish() };
+  return { ...plan, ...(plan.problem && assumeMissing(plan)), files, slotGap };
 };
 
 const assumeMissing = ({ missing, existing, groups }: KeyCounts): Partial<KeyCounts> => ({
@@ -72,16 +74,16 @@ interface Pass extends PlanRequest {
 interface PassOptions {
   readonly findQueue: (key: RdbKey) => Queue | undefined;
   /** The files of a pass that has looked up every key. Lookups take time, and a serverless cache bills them. */
-  readonly earlier?: readonly PlannedFile[] | undefined;
+  readonly earlier?: readonly ClassifiedFile[] | undefined;
 }
 
 const classifyKeys = async (
   request: PlanRequest,
   { findQueue, earlier }: PassOptions,
-): Promise<Omit<Plan, 'slotGap'>> => {
-  const [counter, check] = [createKeyCounter(request.selection, findQueue), createTargetCheck()];
+): Promise<Omit<Plan, 'slotGap' | 'files'> & { readonly files: readonly ClassifiedFile[] }> => {
+  const [counter, check] = [createKeyCounter(request.selection, { findQueue, now: Date.now() }), createTargetCheck()];
   const pass: Pass = { ...request, counter, check, problem: undefined };
-  const files: PlannedFile[] = [];
+  const files: ClassifiedFile[] = [];
   for (const [index, file] of request.files.entries())
     files.push(await classifyFile(file, { pass, known: earlier?.[index]?.existing }));
   await askTarget(pass, check.assertAccepted);
@@ -95,14 +97,11 @@ const askTarget = async (pass: Pass, ask: (target: Target) => Promise<void>): Pr
   if (result instanceof UsageError) pass.problem = result;
 };
 
-/** A plan looks only into small values: a module's, and a job's. */
-const maxKeptBytes = 2 ** 20;
-
 /** `known` has the keys that exist, if an earlier pass has looked them up. */
 const classifyFile = async (
   file: RdbFile,
   { pass, known }: { readonly pass: Pass; readonly known: BitSet | undefined },
-): Promise<PlannedFile> => {
+): Promise<ClassifiedFile> => {
   const { counter, check, selection, onBytes } = pass;
   const [missing, existing] = [new BitSet(), known ?? new BitSet()];
   const refused: Pick<RdbKey, 'db' | 'name'>[] = [];
@@ -112,7 +111,7 @@ const classifyFile = async (
     await askTarget(pass, (target) =>
       target.forEachShard(toTargetKeys(selection, candidates), async (shard, own) => {
         if (!known) for (const { index } of await shard.findExisting(own)) existing.add(index);
-        for (const key of own) check.add(shard, key, !existing.has(key.index));
+        for (const key of own) check.add(shard, key, existing.has(key.index) ? 'existing' : 'missing');
       }),
     );
     for (const key of candidates) {
@@ -125,7 +124,7 @@ const classifyFile = async (
   };
   const summary = await readKeys(file, {
     verifiesChecksum: true,
-    getMaxKeptBytes: () => maxKeptBytes,
+    getMaxKeptBytes: () => maxInspectedBytes,
     onKeys,
     onBytes,
   });

@@ -1,7 +1,8 @@
 import type { ChangeOptions } from '../../aws/session.ts';
+import type { UsageError } from '../../output/usage-error.ts';
 import type { RdbFile } from './files.ts';
-import type { SelectionOptions } from './selection.ts';
-import type { Endpoint } from './target/target.ts';
+import type { Selection, SelectionOptions } from './selection.ts';
+import type { Endpoint, Target } from './target/target.ts';
 
 export interface LoadOptions extends Omit<ChangeOptions, 'region'>, SelectionOptions {
   readonly cache?: string | undefined;
@@ -10,6 +11,8 @@ export interface LoadOptions extends Omit<ChangeOptions, 'region'>, SelectionOpt
   readonly to?: string | undefined;
   readonly via?: string | undefined;
   readonly user?: string | undefined;
+  readonly overwrite?: true | undefined;
+  readonly keysTo?: string | undefined;
 }
 
 /** Where the keys come from. */
@@ -43,4 +46,17 @@ export interface Destination {
     /** Throws `UsageError` if clients have moved to another cluster. */
     readonly assertInUse: () => Promise<void>;
   };
+}
+
+/** What a load or a repair starts with. Only in a dry run can the destination or the target be missing. */
+export interface ConnectedLoad {
+  readonly source: Source;
+  readonly selection: Selection;
+  readonly destination: Destination | undefined;
+  /** The arguments that make another `gdf load` reach the same destination, without any password. */
+  readonly destinationArguments: string;
+  readonly target: Target | undefined;
+  readonly shards: Target['shards'];
+  /** Why the destination cannot be used. */
+  readonly problem: UsageError | undefined;
 }

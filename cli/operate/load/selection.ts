@@ -48,7 +48,7 @@ export const getTargetDb = ({ databases }: Selection, db: number): number | unde
   databases ? databases.get(db) : db;
 
 /** Moves a batch of chosen keys, which share a database, to the target's database. Pure. */
-export const toTargetKeys = (selection: Selection, keys: readonly RdbKey[]): readonly RdbKey[] => {
+export const toTargetKeys = <Key extends RdbKey>(selection: Selection, keys: readonly Key[]): readonly Key[] => {
   const db = keys[0] && getTargetDb(selection, keys[0].db);
   return db === undefined || db === keys[0]?.db ? keys : keys.map((key) => ({ ...key, db }));
 };

@@ -48,9 +48,8 @@ test('a token of letters is cut short, but a long prefix of several words is not
     buildRdb('REDIS0010', 0, `${'qwertyui'.repeat(4)}:1`, '', 0, 'laravel_database_cache:1', ''),
   );
   const { url } = await servers.start();
-  const [{ text }, { json }] = await Promise.all(
-    (['text', 'json'] as const).map((output) => load(file, url, { dryRun: true, output })),
-  );
+  const { text } = await load(file, url, { dryRun: true });
+  const { json } = await load(file, url, { dryRun: true, output: 'json' });
   expect(text).toMatch(/laravel_database_cache:\*.*\nqwer\*:\*/);
   expect(JSON.stringify(json)).not.toContain('qwert');
 });

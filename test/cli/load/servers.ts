@@ -145,6 +145,14 @@ export const fillWithEveryType = async (client: Redis, size = 700): Promise<void
       ['PEXPIREAT', `hash:${count}`, 4_102_444_800_123],
     );
   }
+  // A packed collection has a format for each size of integer and of string.
+  const integers = [0, 12, 13, 127, 128, -1, 4095, -4096, 4096, -32_768, 32_768, 8_388_608, -(2 ** 31), 2 ** 31];
+  const entries = [...integers, '-9223372036854775808', '007', '', 'x'.repeat(63), 'x'.repeat(64)];
+  commands.push(
+    ['RPUSH', 'list:sizes', ...entries, ...[300, 4096, 16_378, 17_000].flatMap((size) => ['y'.repeat(size), 1])],
+    ['HSET', 'hash:sizes', ...entries.flatMap((entry) => [entry, entry])],
+    ['SADD', 'integers:sizes', ...integers],
+  );
   const names = ['', '7', '-300', '70000', 'ab'.repeat(300), 'clé\r\n', '{a}1', '{a}2', '{}a', 'a{b', 'a}b{c}'];
   for (const name of [...names, Buffer.from([0, 255, 128])]) commands.push(['SET', name, name]);
   await Promise.all(commands.map((command) => client.call(...command)));

@@ -20,20 +20,24 @@ export const formatPlanTable = (load: PlannedLoad): readonly Line[] => {
   const count = Math.max(maxRows / 2, maxRows - others.length);
   return formatTable(load, {
     rows: [...leftOut.slice(0, count), ...others, ...leftOut.slice(count)],
-    titles: ['no expiry', 'action'],
-    getCells: (row) => [formatNumber(row.withoutExpiry), describeAction(row, problem !== undefined)],
+    titles: ['keys', 'no expiry', 'action'],
+    getCells: (row) => [
+      formatNumber(row.keys),
+      formatNumber(row.withoutExpiry),
+      describeAction(row, problem !== undefined),
+    ],
   });
 };
 
 export const formatRefusalTable = (load: PlannedLoad, refused: readonly KeyGroup[]): readonly Line[] =>
   formatTable(load, {
     rows: refused,
-    titles: ['largest', 'probable cause'],
-    getCells: ({ largestBytes, reason = '' }) => [formatSize(largestBytes), reason],
+    titles: ['keys', 'largest', 'probable cause'],
+    getCells: ({ keys, largestBytes, reason = '' }) => [formatNumber(keys), formatSize(largestBytes), reason],
   });
 
 /** A queue has keys of up to six types, which need no row each. */
-const mergeTypes = (groups: readonly KeyGroup[]): readonly Row[] =>
+export const mergeTypes = (groups: readonly KeyGroup[]): readonly Row[] =>
   mergeGroups(
     [...Map.groupBy(groups, ({ db, prefix, reason }) => [db, prefix, reason].join()).values()].flatMap(
       (equal): readonly Row[] => (equal.length > 1 ? equal.map((group) => ({ ...group, type: 'mixed' })) : equal),
@@ -49,26 +53,25 @@ const describeAction = ({ reason, keys, existing, type }: Row, isUnchecked: bool
   return [...parts, ...(existing > 0 ? [`${formatNumber(existing)} ${exist}${members}`] : [])].join('; ');
 };
 
-const formatTable = (
+export const formatTable = <Group extends Row>(
   { selection }: PlannedLoad,
-  { rows, titles, getCells }: { rows: readonly Row[]; titles: readonly string[]; getCells: (row: Row) => string[] },
+  { rows, titles, getCells }: { rows: readonly Group[]; titles: readonly string[]; getCells: (row: Group) => string[] },
 ): readonly Line[] => {
   if (rows.length === 0) return [];
   const formatDb = ({ db }: Row): string => [...new Set([db, getTargetDb(selection, db)])].join(':');
   const showsDb = rows.some((row) => formatDb(row) !== '0');
-  const toCells = (row: Row): readonly string[] => [
+  const toCells = (row: Group): readonly string[] => [
     ...(showsDb ? [formatDb(row)] : []),
     formatPrefix(row.prefix),
     ...(selection.showsNames ? [shortenName(row.example)] : []),
     row.type,
-    formatNumber(row.keys),
     ...getCells(row),
   ];
   const rest = rows.slice(maxRows);
   return [
     '',
     ...table(
-      [...(showsDb ? ['db'] : []), 'prefix', ...(selection.showsNames ? ['such as'] : []), 'type', 'keys', ...titles],
+      [...(showsDb ? ['db'] : []), 'prefix', ...(selection.showsNames ? ['such as'] : []), 'type', ...titles],
       rows.slice(0, maxRows).map(toCells),
     ),
     ...(rest.length > 0 ? [describeRest(rest)] : []),

@@ -10,15 +10,8 @@ import { describeContents, formatKeys, isServerless, type PlannedLoad, sum } fro
 import { listWarnings } from './warnings.ts';
 
 export const formatPlanLines = (load: PlannedLoad, now: number): readonly Line[] => {
-  const { destination, plan } = load;
-  const [contents, rate, warnings] = [describeContents(load), describeRate(load), listWarnings(load)];
-  const rows = [
-    ['From', describeSource(load, now)],
-    ...(destination ? [['Into', destination.description]] : []),
-    ...(contents ? [['', contents]] : []),
-    ...(rate ? [['Rate', rate]] : []),
-    ...listCountRows(plan),
-  ];
+  const warnings = listWarnings(load);
+  const rows = [['From', describeSource(load, now)], ...listTargetRows(load), ...listCountRows(load.plan)];
   return [
     ...columns(rows),
     ...formatPlanTable(load),
@@ -33,9 +26,24 @@ export const formatDryRunVerdict = ({ problem, refused }: Plan): Line => {
   return danger(`A load would be incomplete: it would add all but ${formatKeys(countKeys(refused))} above 512 MiB.`);
 };
 
-const describeSource = ({ source: { backup }, plan: { files } }: PlannedLoad, now: number): string => {
+type Rows = readonly (readonly string[])[];
+
+export const listTargetRows = (load: PlannedLoad): Rows => {
+  const [contents, rate] = [describeContents(load), describeRate(load)];
+  return [
+    ...(load.destination ? [['Into', load.destination.description]] : []),
+    ...(contents ? [['', contents]] : []),
+    ...(rate ? [['Rate', rate]] : []),
+  ];
+};
+
+/** When the oldest of the data was saved. Infinite if no file says so. */
+export const findDataTime = ({ source: { backup }, plan: { files } }: PlannedLoad): number =>
+  backup ? Date.parse(backup.dataFrom) : files.reduce((time, { savedAt = time }) => Math.min(time, savedAt), Infinity);
+
+export const describeSource = (load: PlannedLoad, now: number): string => {
+  const [{ backup }, { files }, savedAt] = [load.source, load.plan, findDataTime(load)];
   const name = backup ? `${backup.name} in ${backup.region}` : abbreviateNames(files.map((file) => file.name));
-  const savedAt = backup ? Date.parse(backup.dataFrom) : Math.min(...files.flatMap((file) => file.savedAt ?? []));
   const age = Number.isFinite(savedAt)
     ? `, from ${formatDateTime(savedAt)} (${formatDuration(now - savedAt)} ago)`
     : '';
@@ -54,17 +62,17 @@ const describeRate = (load: PlannedLoad): string | undefined => {
   return `at most ${formatNumber(rate)} ECPUs a second${share}${ms >= 60_000 ? `, so adding takes at least ${formatDuration(ms)}` : ''}`;
 };
 
-const listCountRows = (plan: Plan): readonly (readonly string[])[] => {
-  const skipped: readonly (readonly [count: number, reason: string])[] = [
+const listCountRows = (plan: Plan): Rows => [
+  ['Add', `${plan.problem ? 'up to ' : ''}${formatKeys(plan.missing)}`],
+  ...formatSkipRows([
     [plan.existing, 'already in the cache'],
     [plan.expired, 'expired'],
     [plan.filtered, 'filtered out by --match, --exclude or --db'],
     [countKeys([...plan.queues, ...plan.refused]), 'left out, as the table shows'],
-  ];
-  return [
-    ['Add', `${plan.problem ? 'up to ' : ''}${formatKeys(plan.missing)}`],
-    ...skipped
-      .filter(([count]) => count > 0)
-      .map(([count, reason], index) => [index === 0 ? 'Skip' : '', `${formatKeys(count)}: ${reason}`]),
-  ];
-};
+  ]),
+];
+
+export const formatSkipRows = (skipped: readonly (readonly [count: number, reason: string])[]): Rows =>
+  skipped
+    .filter(([count]) => count > 0)
+    .map(([count, reason], index) => [index === 0 ? 'Skip' : '', `${formatKeys(count)}: ${reason}`]);

@@ -47,8 +47,17 @@ export const formatResultLines = (load: PlannedLoad, result: LoadResult): readon
     { text: planned === 0 ? 'There are no keys to add.' : `Added ${formatKeys(added)}.`, style: 'good' },
     ...details,
     ...formatNextStep(load, result),
+    ...formatComparisonHint(load),
   ];
 };
+
+const formatComparisonHint = ({ plan: { existing }, source: { backup } }: PlannedLoad): readonly Line[] =>
+  existing === 0
+    ? []
+    : [
+        '',
+        `gdf has not compared the ${formatKeys(existing)} that the cache already had. To see which differ, add --overwrite --dry-run${backup ? ` --backup ${backup.name}` : ''}`,
+      ];
 
 const formatRefusals = (load: PlannedLoad, { refused }: LoadResult): readonly Line[] => {
   const isUnnamed = !load.selection.showsNames && refused.some(({ prefix }) => prefix === '');

@@ -13,6 +13,14 @@ export const updateCrc64 = (crc: Crc64, view: DataView, start: number, end: numb
   addBytes(crc, view, blocksEnd, end);
 };
 
+/** Returns the parts, followed by their checksum. */
+export const appendCrc64 = (parts: readonly Uint8Array[]): Buffer => {
+  const [bytes, crc] = [Buffer.concat([...parts, new Uint8Array(8)]), createCrc64()];
+  updateCrc64(crc, toView(bytes), 0, bytes.length - 8);
+  bytes.set(new Uint8Array(crc.buffer), bytes.length - 8);
+  return bytes;
+};
+
 /** Takes sixteen bytes at a time ("slicing-by-16"). */
 const addBlocks = (crc: Crc64, view: DataView, start: number, end: number): void => {
   for (let at = start; at < end; at += 16) {

@@ -11,6 +11,9 @@ export const damaged = (detail: string): InvalidRdb => new InvalidRdb(`is damage
 /** Thrown when a record continues beyond the bytes that have arrived. An `Error` would capture a stack each time. */
 export const needsMoreBytes = Symbol('needs more bytes');
 
+/** Whether a cursor has thrown this because of the bytes that it was given. */
+export const isInvalidData = (error: unknown): boolean => error === needsMoreBytes || error instanceof InvalidRdb;
+
 /** A string that begins with one of these bytes is an integer of 1, 2 or 4 bytes, or is compressed. */
 const [int8, int32, compressed] = [0xc0, 0xc2, 0xc3];
 
@@ -70,19 +73,19 @@ export class Cursor {
     this.at += stored;
   }
 
-  /** Decodes a key's name, with one character for each byte. */
-  readName(): string {
+  /** Decodes a string, such as a key's name, with one character for each byte. */
+  readString(maxBytes = maxNameBytes): string {
     const first = this.readByte();
     const stored = this.#readStoredLength(first);
     if (first >= int8 && first <= int32) return String(this.bytes.readIntLE(this.skip(stored), stored));
     const length = first === compressed ? this.readLength() : stored;
-    if (length > maxNameBytes) throw damaged('the name of a key is longer than 16 MB');
+    if (length > maxBytes) throw damaged(`a string is longer than ${maxBytes / 1e6} MB`);
     if (first !== compressed) return this.readText(length);
-    // The spare byte reveals a name that is too long.
-    const [at, name] = [this.skip(stored), Buffer.allocUnsafe(length + 1)];
-    if (decompressLzf({ bytes: this.bytes, at, end: this.at }, name) !== length)
-      throw damaged('the name of a key cannot be decompressed');
-    return name.toString('latin1', 0, length);
+    // The spare byte reveals a string that is too long.
+    const [at, text] = [this.skip(stored), Buffer.allocUnsafe(length + 1)];
+    if (decompressLzf({ bytes: this.bytes, at, end: this.at }, text) !== length)
+      throw damaged('a string cannot be decompressed');
+    return text.toString('latin1', 0, length);
   }
 
   #readStoredLength(first: number): number {

@@ -1,5 +1,5 @@
 /**
- * How each kind of value is laid out. Values are never decoded: `RESTORE` takes the same bytes as the file contains, so
+ * How each kind of value is laid out. A load decodes no value: `RESTORE` takes the same bytes as the file contains, so
  * it is enough to find where they end. https://github.com/valkey-io/valkey/blob/9.0/src/rdb.h
  */
 import { type Cursor, damaged } from './cursor.ts';
@@ -132,6 +132,10 @@ const all: readonly Encoding[] = [
   // The layout is that of PathHashObject in https://github.com/tair-opensource/RedisShake
   { id: 23, type: 'pathhash', version: 81, skip: repeated(string, pairs) },
 ];
+
+/** The allocator rounds sizes up by at most a quarter, and each element has headers and a table entry. Pure. */
+export const estimateMemoryBytes = (bytes: number, elements: number): number =>
+  Math.ceil(1.25 * bytes) + 128 * elements;
 
 /** Lists the encodings of an engine's files, indexed by ID. Redis and Valkey use the IDs above 21 differently. */
 export const listEncodings = (isValkey: boolean): readonly (Encoding | undefined)[] =>

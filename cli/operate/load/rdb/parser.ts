@@ -1,5 +1,13 @@
 import { damaged, InvalidRdb, needsMoreBytes } from './cursor.ts';
-import { type Encoding, type KeyType, listEncodings, peekModuleType, type Step, skipModuleData } from './encodings.ts';
+import {
+  type Encoding,
+  estimateMemoryBytes,
+  type KeyType,
+  listEncodings,
+  peekModuleType,
+  type Step,
+  skipModuleData,
+} from './encodings.ts';
 import { Window } from './window.ts';
 
 export interface RdbKey {
@@ -33,6 +41,8 @@ export interface RdbSummary {
   isAofBase: boolean;
   /** Unix time in milliseconds. */
   savedAt?: number;
+  /** Only a repair's undo file has this property, before its keys. */
+  undo?: string;
 }
 
 export interface ParserOptions {
@@ -44,7 +54,9 @@ export interface ParserOptions {
 
 const maxBatch = { keys: 1000, bytes: 2 ** 20 };
 
-const opcodes = {
+export const undoProperty = 'gdf-undo-1';
+
+export const opcodes = {
   slotImport: 243,
   slotSizes: 244,
   functions: 245,
@@ -155,7 +167,7 @@ export class RdbParser {
 
   #openKey(encoding: Encoding, expiresAt: number | bigint): undefined {
     const { cursor, offset } = this.#window;
-    const name = cursor.readName();
+    const name = cursor.readString();
     const moduleType = encoding.type === 'module' ? peekModuleType(cursor) : undefined;
     const maxKeptBytes = this.#getMaxKeptBytes(this.#keyCount);
     this.#key = { name, encoding, moduleType, expiresAt, position: offset + cursor.at, maxKeptBytes };
@@ -183,8 +195,7 @@ export class RdbParser {
       end,
       storedBytes,
       uncompressedBytes,
-      // The allocator rounds sizes up by at most a quarter, and each element has headers and a table entry.
-      memoryBytes: Math.ceil(1.25 * (name.length + uncompressedBytes)) + 128 * cursor.strings,
+      memoryBytes: estimateMemoryBytes(name.length + uncompressedBytes, cursor.strings),
     };
   }
 
@@ -217,10 +228,11 @@ export class RdbParser {
 
   #readProperty(): void {
     const { cursor } = this.#window;
-    const name = cursor.readName();
-    if (name === 'aof-base' || name === 'aof-preamble') this.summary.isAofBase = cursor.readName() === '1';
+    const name = cursor.readString();
+    if (name === 'aof-base' || name === 'aof-preamble') this.summary.isAofBase = cursor.readString() === '1';
+    else if (name === undoProperty) this.summary.undo = cursor.readString();
     else if (name === 'ctime') {
-      const seconds = cursor.readName();
+      const seconds = cursor.readString();
       if (/^\d{1,10}$/.test(seconds)) this.summary.savedAt = Number(seconds) * 1000;
     } else cursor.skipString();
   }

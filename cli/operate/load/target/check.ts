@@ -4,7 +4,7 @@ import type { Shard } from './shard.ts';
 
 /** Finds out, without writing, whether a target would accept some keys. */
 export interface TargetCheck {
-  readonly add: (shard: Shard, key: RdbKey, isMissing: boolean) => void;
+  readonly add: (shard: Shard, key: RdbKey, state: KeyState) => void;
   /** Tries one key of each format on each shard. Call it after the files have been verified. Throws `UsageError`. */
   readonly assertAccepted: () => Promise<void>;
   readonly mayNotFit: () => boolean;
@@ -12,36 +12,45 @@ export interface TargetCheck {
   readonly listUntriedModules: () => readonly string[];
 }
 
+/** A load adds a missing key, and a repair also overwrites a differing one. */
+type KeyState = 'missing' | 'differing' | 'existing';
+
 interface ShardLoad {
   memoryBytes: number;
   readonly samples: Map<number | string, RdbKey>;
 }
 
-export const createTargetCheck = (): TargetCheck => {
+export const createTargetCheck = (
+  assertAccepts = (shard: Shard, key: RdbKey): Promise<void> => shard.assertAccepts(key),
+): TargetCheck => {
   const loads = new Map<Shard, ShardLoad>();
   const modules = new Set<string>();
   return {
-    add: (shard, key, isMissing) => {
+    add: (shard, key, state) => {
       let load = loads.get(shard);
       if (!load) {
         load = { memoryBytes: 0, samples: new Map() };
         loads.set(shard, load);
       }
-      if (isMissing) load.memoryBytes += key.memoryBytes;
-      if (isMissing && key.moduleType) modules.add(key.moduleType);
+      if (state === 'missing') load.memoryBytes += key.memoryBytes;
+      if (state !== 'existing' && key.moduleType) modules.add(key.moduleType);
       // A key that exists still shows whether the user may run RESTORE, which a rehearsal must find out.
-      const format = isMissing ? getFormat(key) : 'existing';
-      if (!load.samples.has(format)) load.samples.set(format, toSample(key));
+      const format = state === 'existing' ? state : getFormat(key);
+      if (load.samples.has(format)) return;
+      const encoding = state === 'existing' ? { ...key.encoding, version: oldestVersion } : key.encoding;
+      load.samples.set(format, toSample({ ...key, encoding }));
     },
     assertAccepted: async () => {
       for (const [shard, { samples }] of loads)
-        for (const key of [...samples.values()].sort(newestFormatFirst)) await shard.assertAccepts(key);
+        for (const key of [...samples.values()].sort(newestFormatFirst)) await assertAccepts(shard, key);
     },
     mayNotFit: () => [...loads].some(([{ state }, { memoryBytes }]) => memoryBytes > Math.max(0, getFreeBytes(state))),
     listUntriedModules: () =>
       [...modules].filter((type) => ![...loads.values()].some(({ samples }) => samples.has(type))),
   };
 };
+
+const oldestVersion = 9 as const;
 
 const newestFormatFirst = (a: RdbKey, b: RdbKey): number => b.encoding.version - a.encoding.version;
 

@@ -31,7 +31,7 @@ interface Request extends PromiseWithResolvers<readonly Reply[]> {
 /** Servers and tunnels close idle connections, and a shard is idle during the prompt and other shards' files. */
 const keepaliveMs = 5000;
 
-/** Far more than `CLUSTER SLOTS` returns for 500 nodes. */
+/** Far more than `CLUSTER SLOTS` returns for 500 nodes. A string whose length was announced can be longer. */
 const maxReplyBytes = 16_000_000;
 
 /** A pipelined connection to one node. It never reconnects, because a node that has restarted may have lost the keys. */
@@ -41,6 +41,8 @@ export class Connection {
   readonly #socket: net.Socket;
   readonly #requests: Request[] = [];
   #unparsed = '';
+  /** The length at which the string that `#unparsed` ends in is complete. */
+  #awaitedLength = 0;
   #failure: ConnectionFailed | undefined;
 
   constructor(address: Address, options: { readonly tls: TlsSettings | undefined; readonly timeoutMs: number }) {
@@ -92,9 +94,12 @@ export class Connection {
   }
 
   #receive(chunk: Buffer): void {
-    const input = { text: this.#unparsed + chunk.toString('latin1'), at: 0 };
     let parsedEnd = 0;
     try {
+      this.#unparsed += chunk.toString('latin1');
+      // V8 would copy all of the text each time that it is searched.
+      if (this.#unparsed.length < this.#awaitedLength) return;
+      const input = { text: this.#unparsed, at: 0 };
       for (let reply = parseReply(input); reply !== undefined; reply = parseReply(input)) {
         parsedEnd = input.at;
         const request = this.#requests[0];
@@ -102,7 +107,9 @@ export class Connection {
         if (request.replies.push(reply) === request.count) this.#requests.shift()?.resolve(request.replies);
       }
       this.#unparsed = input.text.slice(parsedEnd);
-      if (this.#unparsed.length > maxReplyBytes) throw new RangeError('an endless reply');
+      this.#awaitedLength = input.at - parsedEnd;
+      if (this.#unparsed.length > Math.max(maxReplyBytes, this.#awaitedLength))
+        throw new RangeError('an endless reply');
       if (this.#requests.length === 0) this.#socket.setTimeout(keepaliveMs);
     } catch {
       this.#fail('the server does not speak the Redis protocol');

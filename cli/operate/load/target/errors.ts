@@ -32,21 +32,38 @@ export const explainLowMemory = (node: string, { usedBytes, maxBytes = 0 }: Node
     `${node} uses ${formatSize(usedBytes)} of ${formatSize(maxBytes)}, and the next key would leave too little free: ${memoryRemedy}`,
   );
 
+export const explainFullNode = (node: string, { usedBytes, maxBytes = 0 }: NodeState): UsageError =>
+  new UsageError(
+    `${node} uses ${formatSize(usedBytes)} of ${formatSize(maxBytes)}, so even reading its values would evict keys: ${memoryRemedy}`,
+  );
+
 export const explainEviction = (node: string): UsageError =>
   new UsageError(`${node} has started to evict keys: ${memoryRemedy}`);
 
 export const explainReplica = (node: string): UsageError =>
   new UsageError(`${node} is a replica: connect to the primary, or wait until a failover has finished`);
 
+export const accessStrings = {
+  load: '~* +restore +exists +select +info +cluster|slots',
+  repair: '~* +@read +restore +eval +time +select +info +cluster|slots',
+} as const;
+
+/** How engines report that a script lacks a permission. */
+const scriptDenial = /ACL failure in script|user executing the script can't/;
+
 /** Explains an error reply, without the key names and values that it may quote. */
-export const explainReply = (node: string, { command, error }: Record<'command' | 'error', string>): UsageError => {
+export const explainReply = (
+  node: string,
+  { command, error, accessString }: Record<'command' | 'error' | 'accessString', string>,
+): UsageError => {
   const [code = ''] = error.split(' ', 1);
   if (code === 'READONLY') return explainReplica(node);
   if (code === 'OOM') return new UsageError(`${node} is out of memory: ${memoryRemedy}`);
-  if (code === 'NOPERM') {
-    const action = /permissions to access/.test(error) ? `${command} on these keys` : command;
+  if (code === 'NOPERM' || scriptDenial.test(error)) {
+    const commands = code === 'NOPERM' ? command : "the commands of gdf's scripts";
+    const action = /permissions to access/.test(error) ? `${commands} on these keys` : commands;
     return new UsageError(
-      `this user may not run ${action} on ${node}: log in with --user, as a user that has ~* +restore +exists +select +info +cluster|slots`,
+      `this user may not run ${action} on ${node}: log in with --user, as a user that has ${accessString}`,
     );
   }
   if (code === 'CLUSTERDOWN')

@@ -5,6 +5,9 @@ export interface NodeState {
   readonly runId: string;
   readonly isPrimary: boolean;
   readonly isCluster: boolean;
+  /** That of Redis, which Valkey reports as 7. */
+  readonly majorVersion: number;
+  readonly evictionPolicy: string;
   readonly usedBytes: number;
   /** Infinite if the node has no limit. */
   readonly maxBytes: number | undefined;
@@ -25,6 +28,8 @@ export const parseNodeState = (info: string): NodeState => {
     runId: getField('run_id') ?? '',
     isPrimary: getField('role') !== 'slave',
     isCluster: getField('cluster_enabled') === '1',
+    majorVersion: Number.parseInt(getField('redis_version') ?? '0', 10),
+    evictionPolicy: getField('maxmemory_policy') ?? '',
     usedBytes: Number(getField('used_memory') ?? 0),
     maxBytes: maxMemory === undefined ? undefined : Number(maxMemory) || Number.POSITIVE_INFINITY,
     evictedKeys: Number(getField('evicted_keys') ?? 0),
@@ -55,6 +60,35 @@ export const countKeysThatFit = (keys: readonly RdbKey[], state: NodeState): num
     // For a moment, the payload is also in the query buffer, and in the replication stream.
     bytes += memoryBytes + 2 * (end - start);
     return bytes > (index === 0 ? freeBytes : freeBytes / maxExpansion);
+  });
+  return count < 0 ? keys.length : count;
+};
+
+/** A connection's buffers take about this much while it sends a batch. */
+const connectionBytes = 100_000;
+
+/** The memory that requests and replies can take before the node evicts a key. Infinite if it never does. Pure. */
+export const getHeadroomBytes = ({ usedBytes, maxBytes, evictionPolicy, expiringKeys }: NodeState): number => {
+  const evicts = evictionPolicy.startsWith('volatile') ? expiringKeys > 0 : evictionPolicy !== 'noeviction';
+  return evicts && maxBytes !== undefined ? maxBytes - usedBytes - connectionBytes : Number.POSITIVE_INFINITY;
+};
+
+/**
+ * Like `countKeysThatFit`, for keys that replace others. They need lasting room only for what they add, and may take all
+ * but the last hundredth, because the node had these values before. Pure.
+ */
+export const countOverwritesThatFit = (
+  keys: readonly (RdbKey & { readonly addedBytes: number })[],
+  state: NodeState,
+): number => {
+  const { usedBytes, maxBytes = Number.POSITIVE_INFINITY } = state;
+  const [headroom, freeBytes] = [getHeadroomBytes(state), Math.max(0, 0.99 * maxBytes - usedBytes)];
+  let [passingBytes, lastingBytes] = [0, 0];
+  const count = keys.findIndex(({ memoryBytes, storedBytes, addedBytes }, index) => {
+    passingBytes += memoryBytes + 2 * storedBytes;
+    lastingBytes += Math.max(0, addedBytes);
+    const expansion = index === 0 ? 1 : maxExpansion;
+    return expansion * passingBytes > headroom || expansion * lastingBytes > freeBytes;
   });
   return count < 0 ? keys.length : count;
 };

@@ -63,6 +63,7 @@ export const createOwnLogin = (given: { readonly user: string | undefined; reado
   let password = given.password || process.env.REDISCLI_AUTH;
   const source = given.password ? 'the URL' : 'REDISCLI_AUTH';
   return {
+    user: given.user,
     remedy: password ? `check the user, and the password in ${source}` : 'check the user and the password',
     getCredentials: async (isRequired) => {
       if (!isRequired && username === undefined) return undefined;

@@ -10,7 +10,10 @@ export type Reply = string | number | null | { readonly error: string } | readon
 export const getError = (reply: Reply | undefined): string | undefined =>
   typeof reply === 'object' && reply !== null && 'error' in reply ? reply.error : undefined;
 
-/** Reads one reply and advances `at`. Undefined if the reply is incomplete. Throws if the text is not RESP. */
+/**
+ * Reads one reply and advances `at`. Throws if the text is not RESP.
+ * If the reply is incomplete, returns undefined, and `at` is the end of any string that it stops in.
+ */
 export const parseReply = (input: { readonly text: string; at: number }): Reply | undefined => {
   const { text, at } = input;
   // Nearly every reply of a load is this one.
@@ -107,6 +110,7 @@ const encodeRestores = (keys: readonly RdbKey[], output: Buffer): readonly Buffe
 
 /** For short text, a loop is faster than `Buffer.write`. Each of these functions returns the next position. */
 const writeText = (output: Buffer, at: number, text: string): number => {
+  if (text.length > 64) return at + output.write(text, at, 'latin1');
   for (let index = 0; index < text.length; index++) output[at + index] = text.charCodeAt(index);
   return at + text.length;
 };

@@ -25,12 +25,15 @@ const keysPerLookup = 50;
 
 export interface ShardOptions {
   readonly name: string;
+  readonly accessString: string;
   readonly isReplicatedGlobally: boolean;
   /** All shards share it, because a serverless cache has one allowance. */
   readonly serverlessLimiter: RateLimiter;
   /** Opens another connection to the same address, and logs in. */
   readonly connect: () => Promise<Connection>;
 }
+
+type Parts<Item> = AsyncIterable<readonly Item[]> | Iterable<readonly Item[]>;
 
 /** The commands that a load sends to one primary. Every method rejects with `UsageError`, and runs one at a time. */
 export class Shard {
@@ -83,15 +86,31 @@ export class Shard {
     await this.#select(keys);
     const existing: RdbKey[] = [];
     // In cluster mode, the keys of one command must share a slot.
-    for await (const part of this.isServerless ? this.#options.serverlessLimiter.pace(keys, () => 1) : [keys])
+    for await (const part of this.limitReads(keys, () => 1))
       existing.push(...(await this.#lookUp(part, this.state.isCluster ? 1 : keysPerLookup)));
     return existing;
   }
 
+  /** Sends commands to the database of these keys, and returns their replies, including errors. */
+  async pipeline(keys: readonly RdbKey[], commands: readonly (readonly string[])[]): Promise<readonly Reply[]> {
+    await this.#select(keys);
+    return this.#send(commands, encodeCommands);
+  }
+
+  /** Yields the items in parts, each when a serverless cache's rate allows it to be read. */
+  limitReads<Item>(items: readonly Item[], countEcpus: (item: Item) => number): Parts<Item> {
+    return this.isServerless ? this.#options.serverlessLimiter.pace(items, countEcpus) : [items].filter(isNotEmpty);
+  }
+
+  /** Counts a read that `limitReads` has not. */
+  chargeRead(ecpus: number): void {
+    if (this.isServerless) this.#options.serverlessLimiter.charge(ecpus);
+  }
+
   /** Yields the keys in parts, each when the rate allows it to be restored. */
-  limitRate(keys: readonly RdbKey[]): AsyncIterable<readonly RdbKey[]> | Iterable<readonly RdbKey[]> {
+  limitRate<Key extends RdbKey>(keys: readonly Key[]): Parts<Key> {
     if (this.isServerless) return this.#options.serverlessLimiter.pace(keys, countRestoreEcpus);
-    return this.#replicationLimiter?.pace(keys, countKilobytes) ?? [keys];
+    return this.#replicationLimiter?.pace(keys, countKilobytes) ?? [keys].filter(isNotEmpty);
   }
 
   /** Returns the reply for each key. */
@@ -124,10 +143,10 @@ export class Shard {
    * before it decodes a payload, so it must get as far as rejecting an unknown encoding. Only a module can decode its
    * own values, so one of those is sent as it is, but as having expired.
    */
-  async assertAccepts(key: RdbKey): Promise<void> {
+  async assertAccepts(key: RdbKey, send = (trial: RdbKey) => this.restore([trial])): Promise<void> {
     const hasValue = key.end > key.start;
     const encoding = hasValue ? key.encoding : { ...key.encoding, id: 255 };
-    const [reply] = await this.restore([{ ...key, encoding, expiresAt: 1 }]);
+    const [reply] = await send({ ...key, encoding, expiresAt: 1 });
     const error = getError(reply);
     if (error === undefined || isExisting(reply) || (isUndecodable(reply) && !hasValue)) return;
     if (isUndecodable(reply)) throw explainMissingModule(this.name, key);
@@ -137,7 +156,8 @@ export class Shard {
   }
 
   explain(command: string, reply: Reply | undefined): UsageError {
-    return explainReply(this.name, { command, error: getError(reply) ?? 'an unexpected reply' });
+    const { accessString } = this.#options;
+    return explainReply(this.name, { command, error: getError(reply) ?? 'an unexpected reply', accessString });
   }
 
   /** `EXISTS` returns a count. Usually none or all of a group exist, and only the other groups need a closer look. */
@@ -188,6 +208,8 @@ export class Shard {
     return replies.map((reply) => (isTransient(reply) ? (retries.shift() ?? reply) : reply));
   }
 }
+
+const isNotEmpty = (items: readonly unknown[]): boolean => items.length > 0;
 
 const countKilobytes = ({ name, storedBytes }: RdbKey): number => Math.max(1, (name.length + storedBytes) / 1000);
 

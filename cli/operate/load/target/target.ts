@@ -5,6 +5,7 @@ import { parseClusterSlots } from '../../../../functions/redis/shards.ts';
 import { UsageError } from '../../../output/usage-error.ts';
 import type { RdbKey } from '../rdb/parser.ts';
 import { type Address, Connection, ConnectionFailed, type TlsSettings } from './connection.ts';
+import { accessStrings } from './errors.ts';
 import { chooseServerlessRate, createRateLimiter } from './rate-limiter.ts';
 import { Shard } from './shard.ts';
 
@@ -24,6 +25,8 @@ export interface Endpoint extends Address {
 }
 
 export interface Login {
+  /** The name that the user has given, if any. */
+  readonly user?: string | undefined;
   /** Called for each connection, because an IAM token expires. `isRequired` if the server has asked for a password. */
   readonly getCredentials: (isRequired: boolean) => Promise<Credentials | undefined>;
   /** What to do if the server rejects them. */
@@ -34,9 +37,9 @@ export interface Login {
 export interface Target {
   readonly shards: readonly Shard[];
   /** Runs an operation on each shard that owns any of the keys. Settles only after all of them have. */
-  readonly forEachShard: (
-    keys: readonly RdbKey[],
-    operation: (shard: Shard, keys: readonly RdbKey[]) => Promise<void>,
+  readonly forEachShard: <Key extends RdbKey>(
+    keys: readonly Key[],
+    operation: (shard: Shard, keys: readonly Key[]) => Promise<void>,
   ) => Promise<void>;
   /** Throws `UsageError` unless new connections still lead to the same primaries. */
   readonly assertSameNodes: () => Promise<void>;
@@ -50,8 +53,15 @@ const replyTimeoutMs = 30_000;
 
 export const formatAddress = ({ host, port }: Address): string => `${host.includes(':') ? `[${host}]` : host}:${port}`;
 
+export interface TargetOptions {
+  readonly timeoutMs?: number | undefined;
+  /** What a user that lacks a permission is told to get. */
+  readonly accessString?: string;
+}
+
 /** Connects and logs in to every primary. Throws `UsageError` if one cannot be used. */
-export const connectToTarget = async (endpoint: Endpoint, timeoutMs = 5000): Promise<Target> => {
+export const connectToTarget = async (endpoint: Endpoint, options: TargetOptions = {}): Promise<Target> => {
+  const { timeoutMs = 5000, accessString = accessStrings.load } = options;
   const connections: Connection[] = [];
   const close = (): void => {
     for (const connection of connections) connection.close();
@@ -70,7 +80,7 @@ export const connectToTarget = async (endpoint: Endpoint, timeoutMs = 5000): Pro
       return connection;
     };
     const { isReplicatedGlobally = false } = endpoint;
-    const shard = new Shard(await connect(), { name, isReplicatedGlobally, serverlessLimiter, connect });
+    const shard = new Shard(await connect(), { name, accessString, isReplicatedGlobally, serverlessLimiter, connect });
     await shard.readState();
     return shard;
   };
@@ -79,7 +89,7 @@ export const connectToTarget = async (endpoint: Endpoint, timeoutMs = 5000): Pro
     const shards = [...new Set(owners)];
     for (const shard of shards) shard.assertPrimary();
     const assertSameNodes = async (): Promise<void> => {
-      const current = await connectToTarget(endpoint, timeoutMs);
+      const current = await connectToTarget(endpoint, options);
       current.close();
       if (listRunIds(current.shards) !== listRunIds(shards))
         throw new UsageError(`a primary of ${formatAddress(endpoint)} has changed, and may lack some of the keys`);

@@ -1,0 +1,91 @@
+/** Decides what a repair or its undo does with one key. Pure, except that a hash's fields expire by the clock. */
+import { digestTexts, digestValue, hasExactDigest } from '../rdb/digest.ts';
+import type { RdbKey } from '../rdb/parser.ts';
+import { type DumpedValue, hasSameBytes, parsePayload } from '../rdb/payload.ts';
+import type { LiveKey, Reading } from './live-keys.ts';
+import type { Written } from './undo-files.ts';
+
+/** The keys that are overwritten. The last two have an expiry on one side only, whether or not their values differ. */
+export const differences = ['differs', 'getsExpiry', 'losesExpiry'] as const;
+
+/** Why a key is left alone although it may be damaged. */
+export const doubts = ['mayDiffer', 'tooLarge', 'noMemory', 'unreadable', 'expiredInFile', 'notReached'] as const;
+
+export type Difference = (typeof differences)[number];
+export type Doubt = (typeof doubts)[number];
+
+/** `expired` is missing on both sides. `changed` is a key that no longer has what a repair wrote. */
+export type Finding = Difference | Doubt | 'same' | 'missing' | 'expired' | 'changed';
+
+export type Comparison =
+  { readonly finding: Exclude<Finding, Difference> } | { readonly finding: Difference; readonly live: DecodedKey };
+
+export interface DecodedKey extends Pick<LiveKey, 'expiresAt'> {
+  readonly value: DumpedValue;
+  readonly digest: string;
+}
+
+/** Decoding a larger value blocks a node for more than about 100 ms. */
+export const maxComparedBytes = 10_000_000;
+
+/** gdf holds several copies of a value, and a node accepts 512 MiB in one argument. */
+export const maxIncludedBytes = 250_000_000;
+
+/** Compares a backup's key that has not expired with the cache's. */
+export const compareWithBackup = ({ key, live }: Reading<RdbKey>, isIncluded: boolean): Comparison => {
+  if (typeof live === 'string') return { finding: live };
+  const difference = classifyDifference(live.expiresAt, key.expiresAt);
+  if (difference === 'differs' && hasSameBytes(live.payload, key)) return same;
+  const [decoded, digest] = [decodeLiveKey(live), digestValue(key)];
+  if (!decoded || !digest) return { finding: 'unreadable' };
+  if (decoded.digest === digest) return difference === 'differs' ? same : { finding: difference, live: decoded };
+  const { encoding } = decoded.value;
+  const isCertain = encoding.type !== key.type || (hasExactDigest(encoding) && hasExactDigest(key.encoding));
+  return isCertain || isIncluded ? { finding: difference, live: decoded } : { finding: 'mayDiffer' };
+};
+
+const same: Comparison = { finding: 'same' };
+
+/** Compares a key that a repair has saved with the cache's. It differs only if it still has what the repair wrote. */
+export const compareWithUndoFile = ({ key, live }: Reading<RdbKey>, written: Written): Comparison => {
+  if (typeof live === 'string') return { finding: live === 'missing' ? 'changed' : live };
+  const decoded = decodeLiveKey(live);
+  if (!decoded) return { finding: 'unreadable' };
+  const [isSaved, isWritten] = [decoded.digest === digestValue(key), decoded.digest === written.digest];
+  const expiresAt = chooseExpiry(key, { live, written });
+  if (isSaved && (!isWritten || expiresAt === live.expiresAt)) return same;
+  if (isWritten) return { finding: classifyDifference(live.expiresAt, expiresAt), live: decoded };
+  return { finding: decoded.value.encoding.type === 'module' ? 'mayDiffer' : 'changed' };
+};
+
+/** A key that has expired according to its file is never written, so it matters only whether the cache has it. */
+export const compareExpired = (exists: boolean): Comparison => ({ finding: exists ? 'expiredInFile' : 'expired' });
+
+const classifyDifference = (from: number, to: number | bigint): Difference => {
+  if ((from === 0) === (to === 0)) return 'differs';
+  return from === 0 ? 'getsExpiry' : 'losesExpiry';
+};
+
+/**
+ * The expiry time that an overwritten key gets. A repair takes the later of two, so that it ends no live session, and
+ * otherwise the backup's, because a plain `SET` removes a TTL. An undo keeps one that a client has set since the repair.
+ */
+export const chooseExpiry = (
+  key: Pick<RdbKey, 'expiresAt'>,
+  { live, written }: { readonly live: Pick<LiveKey, 'expiresAt'>; readonly written: Written | undefined },
+): number => {
+  const stored = Math.min(Number(key.expiresAt), Number.MAX_SAFE_INTEGER);
+  if (written) return live.expiresAt === written.expiresAt ? stored : live.expiresAt;
+  return stored === 0 ? 0 : Math.max(stored, live.expiresAt);
+};
+
+/** Undefined if the value could not be saved for an undo. */
+export const decodeLiveKey = ({ payload, expiresAt }: LiveKey): DecodedKey | undefined => {
+  const value = parsePayload(payload);
+  const digest = value && digestValue(value);
+  return value && digest ? { value, digest, expiresAt } : undefined;
+};
+
+/** What must not change between the comparison and the write. A read or a renewed TTL does not change it. */
+export const getFingerprint = ({ digest, expiresAt }: DecodedKey): string =>
+  expiresAt === 0 ? digest : digestTexts([digest]);
