@@ -87,7 +87,7 @@ const measureDataset = async (dataset: Dataset, servers: ReturnType<typeof creat
   await readKeys(file, {
     verifiesChecksum: true,
     getMaxKeptBytes: () => file.size,
-    onKeys: async (batch) => appendFileSync(commands, Buffer.concat(encodeRestores(batch))),
+    onKeys: async (batch) => appendFileSync(commands, Buffer.concat(encodeRestores(batch)(batch))),
     onBytes: () => {},
   });
   const cli = String(findRedisServer()).replace(/server$/, 'cli');

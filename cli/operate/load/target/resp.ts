@@ -4,6 +4,7 @@
  */
 import { createCrc64, toView, updateCrc64 } from '../rdb/crc64.ts';
 import type { RdbKey } from '../rdb/parser.ts';
+import { largeValueBytes } from '../refusals.ts';
 
 export type Reply = string | number | null | { readonly error: string } | readonly Reply[];
 
@@ -58,14 +59,17 @@ export const encodeCommands = (commands: readonly (readonly string[])[]): readon
   return [output.subarray(0, at)];
 };
 
-/** A larger value is sent from the parser's buffer, without a copy. */
-const maxCopiedBytes = 16_384;
+/** A larger value is sent by itself, and from the parser's buffer. */
+const maxCopiedBytes = largeValueBytes;
 
 /** `$`, a length, and two line ends. */
 const maxFrameBytes = 16;
 
+/** Returns the commands for all of the keys that were encoded, or for some if none has a large value. */
+export type EncodedRestores = (keys: readonly RdbKey[]) => readonly Buffer[];
+
 /** Returns an encoder whose result is valid until its next call. A buffer for each batch would keep V8's collector busy. */
-export const createRestoreEncoder = (): ((keys: readonly RdbKey[]) => readonly Buffer[]) => {
+export const createRestoreEncoder = (): ((keys: readonly RdbKey[]) => EncodedRestores) => {
   let output = Buffer.alloc(0);
   return (keys) => {
     const size = keys.reduce(
@@ -81,9 +85,9 @@ export const createRestoreEncoder = (): ((keys: readonly RdbKey[]) => readonly B
  * Encodes `RESTORE name expiry payload ABSTTL` for each key. **There is no `REPLACE`,** so the server refuses to change a
  * key that exists. A payload is the encoding's ID, the value, an RDB version, and the checksum of those three.
  */
-const encodeRestores = (keys: readonly RdbKey[], output: Buffer): readonly Buffer[] => {
+const encodeRestores = (keys: readonly RdbKey[], output: Buffer): EncodedRestores => {
   const [view, crc] = [toView(output), createCrc64()];
-  const parts: Buffer[] = [];
+  const [parts, starts]: [Buffer[], number[]] = [[], [0]];
   let [at, partStart] = [0, 0];
   for (const key of keys) {
     const { name, expiresAt, encoding, bytes, start, end } = key;
@@ -104,8 +108,16 @@ const encodeRestores = (keys: readonly RdbKey[], output: Buffer): readonly Buffe
     view.setInt32(at + 2, crc[0], true);
     view.setInt32(at + 6, crc[1], true);
     at = writeConstant(view, at + 10, restoreEnd);
+    starts.push(at);
   }
-  return [...parts, output.subarray(partStart, at)];
+  return (some) => {
+    if (some.length === keys.length) return [...parts, output.subarray(partStart, at)];
+    let index = 0;
+    return some.map((key) => {
+      index = keys.indexOf(key, index);
+      return output.subarray(starts[index], starts[index + 1]);
+    });
+  };
 };
 
 /** For short text, a loop is faster than `Buffer.write`. Each of these functions returns the next position. */

@@ -11,7 +11,7 @@ import {
 } from './errors.ts';
 import { type NodeState, parseNodeState } from './node-state.ts';
 import { createRateLimiter, defaultRate, type RateLimiter } from './rate-limiter.ts';
-import { createRestoreEncoder, encodeCommands, getError, type Reply } from './resp.ts';
+import { createRestoreEncoder, type EncodedRestores, encodeCommands, getError, type Reply } from './resp.ts';
 
 /**
  * Replies after which the command has not run. AWS does not document the text of a serverless cache's throttling. A
@@ -43,6 +43,7 @@ export class Shard {
   readonly #options: ShardOptions;
   readonly #replicationLimiter: RateLimiter | undefined;
   readonly #encodeRestores = createRestoreEncoder();
+  #batchEncoders = [createRestoreEncoder(), createRestoreEncoder()] as const;
   #connection: Connection;
   #db = 0;
 
@@ -113,10 +114,16 @@ export class Shard {
     return this.#replicationLimiter?.pace(keys, countKilobytes) ?? [keys].filter(isNotEmpty);
   }
 
+  /** Encodes small keys for `restore`, also while it runs. The result is valid until the call after the next. */
+  prepareRestores(keys: readonly RdbKey[]): EncodedRestores {
+    this.#batchEncoders = [this.#batchEncoders[1], this.#batchEncoders[0]];
+    return this.#batchEncoders[0](keys);
+  }
+
   /** Returns the reply for each key. */
-  async restore(keys: readonly RdbKey[]): Promise<readonly Reply[]> {
+  async restore(keys: readonly RdbKey[], commands = this.#encodeRestores(keys)): Promise<readonly Reply[]> {
     await this.#select(keys);
-    return this.#send(keys, this.#encodeRestores);
+    return this.#send(keys, commands);
   }
 
   /**
