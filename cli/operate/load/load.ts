@@ -10,7 +10,6 @@ import { formatRepeatHint, formatResultLines } from './output/result-lines.ts';
 import { warnAboutUnknownLimit } from './output/warnings.ts';
 import { planLoad } from './plan.ts';
 import { withProgress } from './progress.ts';
-import { repairKeys } from './repair/repair.ts';
 import type { ConnectedLoad, Destination, LoadOptions } from './request.ts';
 import { formatDestinationArguments, resolveRequest } from './resolve-request.ts';
 import { parseSelection } from './selection.ts';
@@ -37,7 +36,8 @@ export const loadKeys = async (options: LoadOptions, prompter: Prompter): Promis
     // The plan's own lookups can already use up the cache's allowance.
     const unknownLimit = warnAboutUnknownLimit(load);
     if (unknownLimit) prompter.printMessage(warning(unknownLimit));
-    return await (options.overwrite ? repairKeys : addMissingKeys)(load, options, prompter);
+    const run = options.overwrite ? (await import('./repair/repair.ts')).repairKeys : addMissingKeys;
+    return await run(load, options, prompter);
   } finally {
     target?.close();
   }
