@@ -55,11 +55,11 @@ const { positionals: requested, values } = parseArgs({
 const { rows, seed, minutes, ...others } = values;
 const hasRows =
   requested.length === 1 &&
-  requested.every((name) => ['detection', 'cost', 'clients', 'proxy', 'seven-caches', 'wakes'].includes(name));
+  requested.every((name) => ['detection', 'cost', 'clients', 'load', 'proxy', 'seven-caches', 'wakes'].includes(name));
 if (Object.keys(others).length > 0) exitWithUsageError('bench: the only options are --rows, --seed and --minutes');
 if (rows !== undefined && (typeof rows !== 'string' || !hasRows))
   exitWithUsageError(
-    'bench: --rows only applies to detection, cost, clients, proxy, seven-caches or wakes: npm run bench -- cost --rows fast,cache',
+    'bench: --rows only applies to detection, cost, clients, load, proxy, seven-caches or wakes: npm run bench -- cost --rows fast,cache',
   );
 if ((seed ?? minutes) !== undefined && !/(^|,)soak/.test(String(rows)))
   exitWithUsageError(
