@@ -92,7 +92,10 @@ const classifyKeys = async (
 };
 
 /** The files are read to their end in any case: the target may only be refusing a damaged key, or one of a queue. */
-const askTarget = async (pass: Pass, ask: (target: Target) => Promise<void>): Promise<void> => {
+export const askTarget = async (
+  pass: Pick<Pass, 'target' | 'problem'>,
+  ask: (target: Target) => Promise<unknown>,
+): Promise<void> => {
   const result = pass.target && !pass.problem && (await ask(pass.target).catch(keepUsageError));
   if (result instanceof UsageError) pass.problem = result;
 };

@@ -1,9 +1,9 @@
-import { keepUsageError, UsageError } from '../../../output/usage-error.ts';
+import type { UsageError } from '../../../output/usage-error.ts';
 import { BitSet } from '../bit-set.ts';
 import { type RdbFile, readKeys } from '../files.ts';
 import { blockingValueBytes, createKeyCounter, hasExpired, type KeyCounter } from '../key-counter.ts';
 import { createKeyGroups, type KeyGroup, type KeyGroups } from '../key-groups.ts';
-import type { Plan, PlannedFile, PlanRequest } from '../plan.ts';
+import { askTarget, type Plan, type PlannedFile, type PlanRequest } from '../plan.ts';
 import type { RdbKey, RdbSummary } from '../rdb/parser.ts';
 import { toTargetKeys } from '../selection.ts';
 import { createTargetCheck, type TargetCheck } from '../target/check.ts';
@@ -14,8 +14,6 @@ import {
   compareExpired,
   compareWithBackup,
   compareWithUndoFile,
-  type Finding,
-  getFingerprint,
   maxComparedBytes,
   maxIncludedBytes,
 } from './findings.ts';
@@ -45,7 +43,7 @@ export interface ComparedFile extends PlannedFile {
 
 interface CompareRequest extends PlanRequest {
   readonly survey: Survey;
-  /** Gets the keys that differ or are missing. */
+  /** Gets the keys to overwrite or add. */
   readonly onNames: (names: readonly string[]) => void;
 }
 
@@ -72,14 +70,14 @@ export const compareKeys = async (request: CompareRequest): Promise<RepairPlan> 
     savedBytes: 0,
     problem: undefined,
   };
-  const attempt = async (operation: () => Promise<unknown>): Promise<void> => askTarget(pass, operation);
   // Redis 7.2 added this, so that a read does not make a key look recently used. Any other reply is harmless.
-  for (const shard of target?.shards ?? []) await attempt(() => shard.pipeline([], [['CLIENT', 'NO-TOUCH', 'ON']]));
+  for (const shard of target?.shards ?? [])
+    await askTarget(pass, () => shard.pipeline([], [['CLIENT', 'NO-TOUCH', 'ON']]));
   const files: ComparedFile[] = [];
   for (const file of request.files) files.push(await compareFile(file, pass));
   const isCompared = target !== undefined && !pass.problem;
-  for (const shard of target?.shards ?? []) await attempt(() => pass.readState(shard));
-  await attempt(pass.check.assertAccepted);
+  for (const shard of target?.shards ?? []) await askTarget(pass, () => pass.readState(shard));
+  await askTarget(pass, pass.check.assertAccepted);
   const { counter, findings, check, savedBytes, problem } = pass;
   const [mayNotFit, untriedModules] = [check.mayNotFit(), check.listUntriedModules()];
   const { isUndo, slotGap } = survey;
@@ -87,47 +85,30 @@ export const compareKeys = async (request: CompareRequest): Promise<RepairPlan> 
   return { ...counter.summarise(), ...repair, files, slotGap, mayNotFit, untriedModules, problem };
 };
 
-const askTarget = async (pass: Pass, operation: () => Promise<unknown>): Promise<void> => {
-  const result = pass.problem ? undefined : await operation().catch(keepUsageError);
-  if (result instanceof UsageError) pass.problem = result;
-};
-
 const compareFile = async (file: RdbFile, pass: Pass): Promise<ComparedFile> => {
-  const { counter, findings, selection, survey, target, onNames, onBytes } = pass;
+  const { counter, findings, selection, survey, onNames, onBytes } = pass;
   const [missing, differing] = [new BitSet(), new Fingerprints()];
   let [largestValueBytes, largestDifferingBytes] = [0, 0];
-  const record = (key: RdbKey, comparison: Comparison): void => {
+  /** Returns whether the key will be written. */
+  const record = (key: RdbKey, comparison: Comparison): boolean => {
+    // The counter lists a missing key that is too large to add among the refused ones.
+    if (comparison.finding === 'missing' && !counter.count(key, false)) return false;
+    const group = findings.add(key, comparison.finding);
     if (comparison.finding === 'missing') {
-      // The plan lists a key that is too large to add among the refused ones.
-      if (!counter.count(key, false)) return;
       missing.add(key.index);
       largestValueBytes = Math.max(largestValueBytes, key.storedBytes);
-    }
-    const group = findings.add(key, comparison.finding satisfies Finding);
-    if (!('live' in comparison)) return;
-    differing.add(key.index, getFingerprint(comparison.live));
-    largestDifferingBytes = Math.max(largestDifferingBytes, key.storedBytes);
-    pass.savedBytes += key.name.length + comparison.live.value.end + savedKeyOverheadBytes;
-    if (key.memoryBytes > blockingValueBytes) group.blocking += 1;
+    } else if ('fingerprint' in comparison) {
+      differing.add(key.index, comparison.fingerprint);
+      largestDifferingBytes = Math.max(largestDifferingBytes, key.storedBytes);
+      pass.savedBytes += key.name.length + comparison.storedBytes + savedKeyOverheadBytes;
+      if (key.memoryBytes > blockingValueBytes) group.blocking += 1;
+    } else return false;
+    return true;
   };
   const onKeys = async (keys: readonly RdbKey[], summary: RdbSummary): Promise<void> => {
-    const [candidates, firstIndex] = [keys.filter(counter.admit), keys[0]?.index ?? 0];
-    const comparisons = new Array<Comparison | undefined>(keys.length);
-    const onComparison: OnComparison = ({ index }, comparison) => {
-      comparisons[index - firstIndex] = comparison;
-    };
-    await askTarget(pass, async () =>
-      target?.forEachShard(toTargetKeys(selection, candidates), (shard, own) =>
-        compareInShard(shard, own, { pass, summary, onComparison }),
-      ),
-    );
-    const names: string[] = [];
-    for (const key of candidates) {
-      const comparison = comparisons[key.index - firstIndex] ?? { finding: 'notReached' };
-      record(key, comparison);
-      if ('live' in comparison || comparison.finding === 'missing') names.push(key.name);
-    }
-    onNames(names);
+    const candidates = keys.filter(counter.admit);
+    const findComparison = await compareBatch(candidates, { pass, summary });
+    onNames(candidates.filter((key) => record(key, findComparison(key))).map(({ name }) => name));
   };
   const maxKeptBytes = survey.isUndo || selection.isIncluded ? maxIncludedBytes : maxComparedBytes;
   const read = { verifiesChecksum: false, getMaxKeptBytes: () => maxKeptBytes, onKeys, onBytes };
@@ -135,12 +116,32 @@ const compareFile = async (file: RdbFile, pass: Pass): Promise<ComparedFile> => 
   return { ...file, ...summary, missing, refused: [], largestValueBytes, differing, largestDifferingBytes };
 };
 
+interface Batch {
+  readonly pass: Pass;
+  readonly summary: RdbSummary;
+}
+
+/** Returns a function that finds each key's result. The shards answer in any order, and may stop answering. */
+const compareBatch = async (keys: readonly RdbKey[], batch: Batch): Promise<(key: RdbKey) => Comparison> => {
+  const firstIndex = keys[0]?.index ?? 0;
+  const comparisons: (Comparison | undefined)[] = [];
+  const onComparison: OnComparison = ({ index }, comparison) => {
+    comparisons[index - firstIndex] = comparison;
+  };
+  await askTarget(batch.pass, (target) =>
+    target.forEachShard(toTargetKeys(batch.pass.selection, keys), (shard, own) =>
+      compareInShard(shard, own, { ...batch, onComparison }),
+    ),
+  );
+  return ({ index }) => comparisons[index - firstIndex] ?? { finding: 'notReached' };
+};
+
 type OnComparison = (key: RdbKey, comparison: Comparison) => void;
 
 const compareInShard = async (
   shard: Shard,
   keys: readonly RdbKey[],
-  { pass, summary, onComparison }: { pass: Pass; summary: RdbSummary; onComparison: OnComparison },
+  { pass, summary, onComparison }: Batch & { readonly onComparison: OnComparison },
 ): Promise<void> => {
   const { selection, survey, check, readState } = pass;
   const now = Date.now();
@@ -157,10 +158,7 @@ const compareInShard = async (
       const written = findWritten(summary, key.index);
       const comparison = written ? compareWithUndoFile(reading, written) : compareWithBackup(reading, isIncluded(key));
       onComparison(key, comparison);
-      check.add(
-        shard,
-        key,
-        'live' in comparison ? 'differing' : comparison.finding === 'missing' ? 'missing' : 'existing',
-      );
+      if (comparison.finding === 'missing') check.add(shard, key, 'missing');
+      else check.add(shard, key, 'fingerprint' in comparison ? 'differing' : 'existing');
     }
 };

@@ -17,8 +17,10 @@ export type Doubt = (typeof doubts)[number];
 /** `expired` is missing on both sides. `changed` is a key that no longer has what a repair wrote. */
 export type Finding = Difference | Doubt | 'same' | 'missing' | 'expired' | 'changed';
 
+/** It keeps no value, because a batch's thousand keys can each have a large one in the cache. */
 export type Comparison =
-  { readonly finding: Exclude<Finding, Difference> } | { readonly finding: Difference; readonly live: DecodedKey };
+  | { readonly finding: Exclude<Finding, Difference> }
+  | { readonly finding: Difference; readonly fingerprint: string; readonly storedBytes: number };
 
 export interface DecodedKey extends Pick<LiveKey, 'expiresAt'> {
   readonly value: DumpedValue;
@@ -38,13 +40,19 @@ export const compareWithBackup = ({ key, live }: Reading<RdbKey>, isIncluded: bo
   if (difference === 'differs' && hasSameBytes(live.payload, key)) return same;
   const [decoded, digest] = [decodeLiveKey(live), digestValue(key)];
   if (!decoded || !digest) return { finding: 'unreadable' };
-  if (decoded.digest === digest) return difference === 'differs' ? same : { finding: difference, live: decoded };
+  if (decoded.digest === digest) return difference === 'differs' ? same : toDifference(difference, decoded);
   const { encoding } = decoded.value;
   const isCertain = encoding.type !== key.type || (hasExactDigest(encoding) && hasExactDigest(key.encoding));
-  return isCertain || isIncluded ? { finding: difference, live: decoded } : { finding: 'mayDiffer' };
+  return isCertain || isIncluded ? toDifference(difference, decoded) : { finding: 'mayDiffer' };
 };
 
 const same: Comparison = { finding: 'same' };
+
+const toDifference = (finding: Difference, live: DecodedKey): Comparison => ({
+  finding,
+  fingerprint: getFingerprint(live),
+  storedBytes: live.value.end - live.value.start,
+});
 
 /** Compares a key that a repair has saved with the cache's. It differs only if it still has what the repair wrote. */
 export const compareWithUndoFile = ({ key, live }: Reading<RdbKey>, written: Written): Comparison => {
@@ -54,7 +62,7 @@ export const compareWithUndoFile = ({ key, live }: Reading<RdbKey>, written: Wri
   const [isSaved, isWritten] = [decoded.digest === digestValue(key), decoded.digest === written.digest];
   const expiresAt = chooseExpiry(key, { live, written });
   if (isSaved && (!isWritten || expiresAt === live.expiresAt)) return same;
-  if (isWritten) return { finding: classifyDifference(live.expiresAt, expiresAt), live: decoded };
+  if (isWritten) return toDifference(classifyDifference(live.expiresAt, expiresAt), decoded);
   return { finding: decoded.value.encoding.type === 'module' ? 'mayDiffer' : 'changed' };
 };
 

@@ -310,3 +310,11 @@ test('a serverless cache gets no MEMORY USAGE, and the bytes that are read count
   expect(performance.now() - startedAt).toBeGreaterThan(195);
   expect(await client.info('commandstats')).not.toContain('cmdstat_memory');
 });
+
+test('an undo file of version 1 is still applied', async () => {
+  const saved =
+    'UkVESVMwMDA5+gVjdGltZQoxNzk5NTYwODY2+gpnZGYtdW5kby0xFLfgZmGzHkABNdT5jQBAlFKjAwAA/gD8ADDvfboCAAAABGNhcnQDYmFk/8fO8DNGL4zP';
+  await client.set('cart', 'good', 'PXAT', later);
+  await repair(servers.writeFile(Buffer.from(saved, 'base64')), target.url);
+  expect([await client.get('cart'), await client.pexpiretime('cart')]).toEqual(['bad', earlier]);
+});
