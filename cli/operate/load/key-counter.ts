@@ -89,4 +89,5 @@ export const createKeyCounter = (
   };
 };
 
-export const hasExpired = ({ expiresAt }: RdbKey, now: number): boolean => expiresAt !== 0 && expiresAt <= now;
+export const hasExpired = ({ expiresAt }: Pick<RdbKey, 'expiresAt'>, now: number): boolean =>
+  expiresAt !== 0 && expiresAt <= now;

@@ -21,7 +21,8 @@ export const loadKeys = async (options: LoadOptions, prompter: Prompter): Promis
   const selection = parseSelection(options);
   const { source, ...request } = await resolveRequest(options);
   const { destination, target, problem } = await connect(request.destination, options);
-  if (problem && !options.dryRun) throw problem;
+  // Without the cache, a load's dry run can still check the backup, but nothing can be compared.
+  if (problem && (!options.dryRun || options.overwrite)) throw problem;
   try {
     const destinationArguments = destination ? formatDestinationArguments(destination, options) : '';
     const load = {

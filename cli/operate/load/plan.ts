@@ -114,7 +114,7 @@ const classifyFile = async (
     await askTarget(pass, (target) =>
       target.forEachShard(toTargetKeys(selection, candidates), async (shard, own) => {
         if (!known) for (const { index } of await shard.findExisting(own)) existing.add(index);
-        for (const key of own) check.add(shard, key, existing.has(key.index) ? 'existing' : 'missing');
+        for (const key of own) check.add(shard, key, existing.has(key.index) ? undefined : key.memoryBytes);
       }),
     );
     for (const key of candidates) {

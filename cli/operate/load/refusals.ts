@@ -16,6 +16,7 @@ export const refusalCauses = {
   tooLarge: 'above 512 MiB: only a restore can recover it',
   aboveLimit: "above the server's proto-max-bulk-len or client-query-buffer-limit",
   noMemory: 'too large for the free memory',
+  nodeFull: 'the node is too full: give it more memory',
   undecodable: 'the server cannot decode it: check its version and modules',
   unverified: 'the server cannot decode it, and its file may be damaged: use another backup',
   outdated: "a newer file's value was refused",

@@ -92,7 +92,7 @@ export const warnAboutWrites = (load: PlannedLoad, groups: readonly KeyGroup[]):
     plan.untriedModules.length > 0 &&
       `gdf has not checked that the server has the module for ${plan.untriedModules.join(', ')}, because those values are too large to try.`,
     plan.mayNotFit &&
-      'The keys may not all fit. The load stops before memory runs out, so use --match for those that matter most, or add memory.',
+      'The keys may not all fit. gdf stops before memory runs out, so use --match for those that matter most, or add memory.',
     isServerless(load) &&
       'This cache does not report its memory, so gdf cannot stop in time. At its storage limit, it evicts live keys or rejects writes.',
     destination?.cache?.isVerified === false && `gdf cannot verify that the tunnel leads to ${destination.name}.`,

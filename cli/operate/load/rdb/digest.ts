@@ -22,12 +22,11 @@ export const digestValue = (value: StoredValue): string | undefined => {
   }
 };
 
-/**
- * Whether two digests of this encoding differ only if the data does. A module can store equal values differently, a
- * stream's digest includes its readers' progress, and a hash's includes the times at which its fields expire.
- */
-export const hasExactDigest = ({ id, type }: Encoding): boolean =>
-  id in decoders && type !== 'stream' && id !== hashWithExpiries;
+/** Whether only a client can change the digest. A module can store equal values differently, and fields can expire. */
+export const hasStableDigest = ({ id }: Encoding): boolean => id in decoders && id !== hashWithExpiries;
+
+/** Whether two digests differ only if the data does. A stream's includes its readers' progress. */
+export const hasExactDigest = (encoding: Encoding): boolean => hasStableDigest(encoding) && encoding.type !== 'stream';
 
 export const digestTexts = (texts: readonly string[]): string => {
   const hash = createHash('sha256');

@@ -1,7 +1,7 @@
 import type { UsageError } from '../../../output/usage-error.ts';
 import { BitSet } from '../bit-set.ts';
 import { type RdbFile, readKeys } from '../files.ts';
-import { blockingValueBytes, createKeyCounter, hasExpired, type KeyCounter } from '../key-counter.ts';
+import { blockingValueBytes, createKeyCounter, type KeyCounter } from '../key-counter.ts';
 import { createKeyGroups, type KeyGroup, type KeyGroups } from '../key-groups.ts';
 import { askTarget, type Plan, type PlannedFile, type PlanRequest } from '../plan.ts';
 import type { RdbKey, RdbSummary } from '../rdb/parser.ts';
@@ -11,7 +11,6 @@ import { createEvictionWatch, type EvictionWatch } from '../target/eviction-watc
 import type { Shard } from '../target/shard.ts';
 import {
   type Comparison,
-  compareExpired,
   compareWithBackup,
   compareWithUndoFile,
   maxComparedBytes,
@@ -43,7 +42,7 @@ export interface ComparedFile extends PlannedFile {
 
 interface CompareRequest extends PlanRequest {
   readonly survey: Survey;
-  /** Gets the keys to overwrite or add. */
+  /** Gets the keys that differ or are missing. */
   readonly onNames: (names: readonly string[]) => void;
 }
 
@@ -75,7 +74,7 @@ export const compareKeys = async (request: CompareRequest): Promise<RepairPlan> 
     await askTarget(pass, () => shard.pipeline([], [['CLIENT', 'NO-TOUCH', 'ON']]));
   const files: ComparedFile[] = [];
   for (const file of request.files) files.push(await compareFile(file, pass));
-  const isCompared = target !== undefined && !pass.problem;
+  const isCompared = !pass.problem;
   for (const shard of target?.shards ?? []) await askTarget(pass, () => pass.readState(shard));
   await askTarget(pass, pass.check.assertAccepted);
   const { counter, findings, check, savedBytes, problem } = pass;
@@ -89,10 +88,10 @@ const compareFile = async (file: RdbFile, pass: Pass): Promise<ComparedFile> => 
   const { counter, findings, selection, survey, onNames, onBytes } = pass;
   const [missing, differing] = [new BitSet(), new Fingerprints()];
   let [largestValueBytes, largestDifferingBytes] = [0, 0];
-  /** Returns whether the key will be written. */
+  /** Returns whether the key is known to differ, or is missing. */
   const record = (key: RdbKey, comparison: Comparison): boolean => {
     // The counter lists a missing key that is too large to add among the refused ones.
-    if (comparison.finding === 'missing' && !counter.count(key, false)) return false;
+    if (comparison.finding === 'missing' && !counter.count(key, false)) return true;
     const group = findings.add(key, comparison.finding);
     if (comparison.finding === 'missing') {
       missing.add(key.index);
@@ -102,7 +101,7 @@ const compareFile = async (file: RdbFile, pass: Pass): Promise<ComparedFile> => 
       largestDifferingBytes = Math.max(largestDifferingBytes, key.storedBytes);
       pass.savedBytes += key.name.length + comparison.storedBytes + savedKeyOverheadBytes;
       if (key.memoryBytes > blockingValueBytes) group.blocking += 1;
-    } else return false;
+    } else return comparison.finding === 'expiredInFile';
     return true;
   };
   const onKeys = async (keys: readonly RdbKey[], summary: RdbSummary): Promise<void> => {
@@ -144,21 +143,19 @@ const compareInShard = async (
   { pass, summary, onComparison }: Batch & { readonly onComparison: OnComparison },
 ): Promise<void> => {
   const { selection, survey, check, readState } = pass;
-  const now = Date.now();
-  const expired = keys.filter((key) => hasExpired(key, now));
-  const existing = new Set(expired.length > 0 ? await shard.findExisting(expired) : []);
-  for (const key of expired) onComparison(key, compareExpired(existing.has(key)));
-
-  const isIncluded = ({ name }: RdbKey): boolean => survey.isUndo || selection.isIncluded?.(name) === true;
-  const getMaxBytes = (key: RdbKey): number => (isIncluded(key) ? maxIncludedBytes : maxComparedBytes);
-  const current = expired.length > 0 ? keys.filter((key) => !hasExpired(key, now)) : keys;
-  for await (const part of readLiveKeys(shard, current, { getMaxBytes, needsExactExpiry: survey.isUndo, readState }))
+  const isIncluded = ({ name }: RdbKey): boolean => selection.isIncluded?.(name) === true;
+  const getMaxBytes = (key: RdbKey): number => (survey.isUndo || isIncluded(key) ? maxIncludedBytes : maxComparedBytes);
+  for await (const part of readLiveKeys(shard, keys, { getMaxBytes, needsExactExpiry: survey.isUndo, readState })) {
+    const now = Date.now();
     for (const reading of part) {
       const { key } = reading;
-      const written = findWritten(summary, key.index);
-      const comparison = written ? compareWithUndoFile(reading, written) : compareWithBackup(reading, isIncluded(key));
+      const [written, conditions] = [findWritten(summary, key.index), { isIncluded: isIncluded(key), now }];
+      const comparison = written
+        ? compareWithUndoFile(reading, { ...conditions, written })
+        : compareWithBackup(reading, conditions);
       onComparison(key, comparison);
-      if (comparison.finding === 'missing') check.add(shard, key, 'missing');
-      else check.add(shard, key, 'fingerprint' in comparison ? 'differing' : 'existing');
+      if ('addedBytes' in comparison) check.add(shard, key, comparison.addedBytes);
+      else check.add(shard, key, comparison.finding === 'missing' ? key.memoryBytes : undefined);
     }
+  }
 };

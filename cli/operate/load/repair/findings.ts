@@ -1,5 +1,7 @@
 /** Decides what a repair or its undo does with one key. Pure, except that a hash's fields expire by the clock. */
+import { hasExpired } from '../key-counter.ts';
 import { digestTexts, digestValue, hasExactDigest } from '../rdb/digest.ts';
+import { estimateMemoryBytes } from '../rdb/encodings.ts';
 import type { RdbKey } from '../rdb/parser.ts';
 import { type DumpedValue, hasSameBytes, parsePayload } from '../rdb/payload.ts';
 import type { LiveKey, Reading } from './live-keys.ts';
@@ -9,7 +11,15 @@ import type { Written } from './undo-files.ts';
 export const differences = ['differs', 'getsExpiry', 'losesExpiry'] as const;
 
 /** Why a key is left alone although it may be damaged. */
-export const doubts = ['mayDiffer', 'tooLarge', 'noMemory', 'unreadable', 'expiredInFile', 'notReached'] as const;
+export const doubts = [
+  'mayDiffer',
+  'tooLarge',
+  'noMemory',
+  'unreadable',
+  'expiredInFile',
+  'mayHaveExpired',
+  'notReached',
+] as const;
 
 export type Difference = (typeof differences)[number];
 export type Doubt = (typeof doubts)[number];
@@ -20,7 +30,12 @@ export type Finding = Difference | Doubt | 'same' | 'missing' | 'expired' | 'cha
 /** It keeps no value, because a batch's thousand keys can each have a large one in the cache. */
 export type Comparison =
   | { readonly finding: Exclude<Finding, Difference> }
-  | { readonly finding: Difference; readonly fingerprint: string; readonly storedBytes: number };
+  | {
+      readonly finding: Difference;
+      readonly fingerprint: string;
+      readonly storedBytes: number;
+      readonly addedBytes: number;
+    };
 
 export interface DecodedKey extends Pick<LiveKey, 'expiresAt'> {
   readonly value: DumpedValue;
@@ -33,41 +48,67 @@ export const maxComparedBytes = 10_000_000;
 /** gdf holds several copies of a value, and a node accepts 512 MiB in one argument. */
 export const maxIncludedBytes = 250_000_000;
 
-/** Compares a backup's key that has not expired with the cache's. */
-export const compareWithBackup = ({ key, live }: Reading<RdbKey>, isIncluded: boolean): Comparison => {
+export interface Conditions {
+  /** Whether `--include` selects the key. */
+  readonly isIncluded: boolean;
+  readonly now: number;
+}
+
+/** Compares a backup's key with the cache's. One that has expired according to the backup is never written. */
+export const compareWithBackup = (reading: Reading<RdbKey>, { isIncluded, now }: Conditions): Comparison => {
+  const comparison = compareValues(reading, isIncluded);
+  if (!hasExpired(reading.key, now)) return comparison;
+  if (comparison.finding === 'missing') return { finding: 'expired' };
+  return 'fingerprint' in comparison ? { finding: 'expiredInFile' } : comparison;
+};
+
+const compareValues = ({ key, live }: Reading<RdbKey>, isIncluded: boolean): Comparison => {
   if (typeof live === 'string') return { finding: live };
   const difference = classifyDifference(live.expiresAt, key.expiresAt);
   if (difference === 'differs' && hasSameBytes(live.payload, key)) return same;
   const [decoded, digest] = [decodeLiveKey(live), digestValue(key)];
   if (!decoded || !digest) return { finding: 'unreadable' };
-  if (decoded.digest === digest) return difference === 'differs' ? same : toDifference(difference, decoded);
+  if (decoded.digest === digest && difference === 'differs') return same;
   const { encoding } = decoded.value;
-  const isCertain = encoding.type !== key.type || (hasExactDigest(encoding) && hasExactDigest(key.encoding));
-  return isCertain || isIncluded ? toDifference(difference, decoded) : { finding: 'mayDiffer' };
+  const isExact = encoding.type !== key.type || (hasExactDigest(encoding) && hasExactDigest(key.encoding));
+  if (isExact || isIncluded || decoded.digest === digest) return toDifference(difference, { key, live: decoded });
+  return { finding: 'mayDiffer' };
 };
 
 const same: Comparison = { finding: 'same' };
 
-const toDifference = (finding: Difference, live: DecodedKey): Comparison => ({
+const toDifference = (finding: Difference, { key, live }: { key: RdbKey; live: DecodedKey }): Comparison => ({
   finding,
   fingerprint: getFingerprint(live),
   storedBytes: live.value.end - live.value.start,
+  addedBytes: countAddedBytes(key, live),
 });
 
+/** The memory that a file's value takes beyond the one that it replaces. */
+export const countAddedBytes = ({ name, memoryBytes }: RdbKey, { value }: DecodedKey): number =>
+  memoryBytes - value.memoryBytes - estimateMemoryBytes(name.length, 0);
+
 /** Compares a key that a repair has saved with the cache's. It differs only if it still has what the repair wrote. */
-export const compareWithUndoFile = ({ key, live }: Reading<RdbKey>, written: Written): Comparison => {
-  if (typeof live === 'string') return { finding: live === 'missing' ? 'changed' : live };
+export const compareWithUndoFile = (
+  { key, live }: Reading<RdbKey>,
+  { written, isIncluded, now }: Conditions & { readonly written: Written },
+): Comparison => {
+  if (live === 'missing') {
+    if (hasExpired(key, now)) return { finding: 'expired' };
+    // Nothing shows whether a client deleted it first, as it would to revoke a session.
+    return { finding: hasExpired(written, now) || !written.isStable ? 'mayHaveExpired' : 'changed' };
+  }
+  if (typeof live === 'string') return { finding: live };
   const decoded = decodeLiveKey(live);
   if (!decoded) return { finding: 'unreadable' };
   const [isSaved, isWritten] = [decoded.digest === digestValue(key), decoded.digest === written.digest];
   const expiresAt = chooseExpiry(key, { live, written });
   if (isSaved && (!isWritten || expiresAt === live.expiresAt)) return same;
-  if (isWritten) return toDifference(classifyDifference(live.expiresAt, expiresAt), decoded);
-  return { finding: decoded.value.encoding.type === 'module' ? 'mayDiffer' : 'changed' };
+  if (!isWritten && written.isStable) return { finding: 'changed' };
+  if (!isWritten && !isIncluded) return { finding: 'mayDiffer' };
+  if (hasExpired({ expiresAt }, now)) return { finding: 'expiredInFile' };
+  return toDifference(classifyDifference(live.expiresAt, expiresAt), { key, live: decoded });
 };
-
-/** A key that has expired according to its file is never written, so it matters only whether the cache has it. */
-export const compareExpired = (exists: boolean): Comparison => ({ finding: exists ? 'expiredInFile' : 'expired' });
 
 const classifyDifference = (from: number, to: number | bigint): Difference => {
   if ((from === 0) === (to === 0)) return 'differs';
@@ -94,6 +135,12 @@ export const decodeLiveKey = ({ payload, expiresAt }: LiveKey): DecodedKey | und
   return value && digest ? { value, digest, expiresAt } : undefined;
 };
 
-/** What must not change between the comparison and the write. A read or a renewed TTL does not change it. */
-export const getFingerprint = ({ digest, expiresAt }: DecodedKey): string =>
+const getFingerprint = ({ digest, expiresAt }: DecodedKey): string =>
   expiresAt === 0 ? digest : digestTexts([digest]);
+
+/**
+ * Whether a key is as it was in the comparison. A read or a renewed TTL is no change, and nor is a first TTL, unless the
+ * write would remove it.
+ */
+export const isUnchanged = (key: RdbKey & { readonly fingerprint: string }, live: DecodedKey): boolean =>
+  key.fingerprint === getFingerprint(live) || (key.expiresAt !== 0 && key.fingerprint === live.digest);

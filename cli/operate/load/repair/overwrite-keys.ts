@@ -2,8 +2,7 @@ import { UsageError } from '../../../output/usage-error.ts';
 import type { LoadContext } from '../add-keys.ts';
 import { readKeys } from '../files.ts';
 import { createKeyGroups, type KeyGroup } from '../key-groups.ts';
-import { digestValue } from '../rdb/digest.ts';
-import { estimateMemoryBytes } from '../rdb/encodings.ts';
+import { digestValue, hasStableDigest } from '../rdb/digest.ts';
 import type { RdbKey, RdbSummary } from '../rdb/parser.ts';
 import { explainUndecodable, refusalCauses } from '../refusals.ts';
 import { toTargetKeys } from '../selection.ts';
@@ -11,7 +10,14 @@ import { createEvictionWatch, type EvictionWatch } from '../target/eviction-watc
 import { countOverwritesThatFit } from '../target/node-state.ts';
 import { isUndecodable, type Shard } from '../target/shard.ts';
 import type { ComparedFile, RepairPlan } from './compare.ts';
-import { chooseExpiry, type DecodedKey, decodeLiveKey, getFingerprint, maxIncludedBytes } from './findings.ts';
+import {
+  chooseExpiry,
+  countAddedBytes,
+  type DecodedKey,
+  decodeLiveKey,
+  isUnchanged,
+  maxIncludedBytes,
+} from './findings.ts';
 import { type LiveKey, readLiveKeys } from './live-keys.ts';
 import { type Overwrite, sendOverwrites } from './overwrite-command.ts';
 import { changedReply, expiredReply } from './scripts.ts';
@@ -144,8 +150,8 @@ async function* readUnchanged<Key extends DifferingKey>(
   for await (const part of readLiveKeys(shard, keys, options))
     yield part.flatMap(({ key, live }) => {
       const old = typeof live === 'string' ? undefined : decodeLiveKey(live);
-      if (typeof live !== 'string' && old && getFingerprint(old) === key.fingerprint) return { key, live, old };
-      if (live === 'noMemory') refuse(key, refusalCauses.noMemory);
+      if (typeof live !== 'string' && old && isUnchanged(key, old)) return { key, live, old };
+      if (live === 'noMemory') refuse(key, refusalCauses.nodeFull);
       else counts.changed += 1;
       return [];
     });
@@ -159,8 +165,8 @@ const confirm = ({ key, live, old }: Unchanged<DifferingKey>, { counts }: Progre
     return undefined;
   }
   const expiresAt = chooseExpiry(key, { live, written: key.written });
-  const addedBytes = key.memoryBytes - old.value.memoryBytes - estimateMemoryBytes(key.name.length, 0);
-  return { ...key, expiresAt, written: { digest, expiresAt }, replaces: live, old, addedBytes };
+  const written = { digest, expiresAt, isStable: hasStableDigest(key.encoding) };
+  return { ...key, expiresAt, written, replaces: live, old, addedBytes: countAddedBytes(key, old) };
 };
 
 const save = (keys: readonly ConfirmedKey[], folder: UndoFolder | undefined): void => {
@@ -174,7 +180,7 @@ const write = async (shard: Shard, keys: readonly ConfirmedKey[], progress: Prog
   const changed: ConfirmedKey[] = [];
   for (let remaining = keys; remaining[0];) {
     const count = countOverwritesThatFit(remaining, await readState(shard));
-    if (count === 0) refuse(remaining[0], refusalCauses.noMemory);
+    if (count === 0) refuse(remaining[0], refusalCauses.nodeFull);
     for await (const part of shard.limitRate(remaining.slice(0, count))) {
       const replies = await sendOverwrites(shard, part);
       const failures = part.flatMap((key, index) => {

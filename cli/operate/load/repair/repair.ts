@@ -1,5 +1,6 @@
 import type { Prompter } from '../../../output/prompts.ts';
 import { withInterruptWarning } from '../../../output/terminal.ts';
+import { indented } from '../../../output/text.ts';
 import { addKeys } from '../add-keys.ts';
 import { withProgress } from '../progress.ts';
 import type { ConnectedLoad, Destination, LoadOptions } from '../request.ts';
@@ -9,8 +10,14 @@ import { differences } from './findings.ts';
 import { createKeyList, type KeyList } from './key-list.ts';
 import { toRepairJson } from './output/json.ts';
 import { describeChange, formatDryRunLines, formatRepairPlan } from './output/plan-lines.ts';
-import { countFindings, isComplete, type PlannedRepair, type RepairResult } from './output/planned-repair.ts';
-import { formatRepairResult, formatRepeatHint, formatUndoLines } from './output/result-lines.ts';
+import {
+  countFindings,
+  formatUndoCommand,
+  isComplete,
+  type PlannedRepair,
+  type RepairResult,
+} from './output/planned-repair.ts';
+import { formatRepairResult, formatRepeatHint } from './output/result-lines.ts';
 import { overwriteKeys } from './overwrite-keys.ts';
 import { surveyFiles } from './survey.ts';
 import { assertDiskSpace, createUndoFolder, type UndoFolder } from './undo-files.ts';
@@ -37,7 +44,12 @@ export const repairKeys = async (load: ConnectedLoad, options: LoadOptions, prom
   prompter.printMessage(...formatRepairPlan(repair, Date.now()));
   if (differing + plan.missing > 0) await prompter.confirm(describeChange(plan, destination), destination.name);
   const undoFolder = savesValues ? createUndoFolder(destination.name) : undefined;
-  if (undoFolder) prompter.printMessage(...formatUndoLines(repair, undoFolder.path), '');
+  if (undoFolder)
+    prompter.printMessage(
+      'To undo the repair, also if it is interrupted:',
+      indented(formatUndoCommand(repair, undoFolder.path)),
+      '',
+    );
   const result = await withInterruptWarning(`gdf has not finished. ${formatRepeatHint(repair)}`, () =>
     writeKeys(repair, { destination, target, undoFolder }),
   );
@@ -47,14 +59,14 @@ export const repairKeys = async (load: ConnectedLoad, options: LoadOptions, prom
 };
 
 const planRepair = async (load: ConnectedLoad, keyList: KeyList | undefined): Promise<RepairPlan> => {
-  const { selection, target, problem } = load;
+  const { selection, target } = load;
   const { files } = load.source;
   const survey = await withProgress({ label: 'Checking', files }, (onBytes) => surveyFiles(files, onBytes));
   const plan = await withProgress({ label: 'Comparing', files }, (onBytes) =>
     compareKeys({ files, survey, selection, target, onBytes, onNames: (names) => keyList?.add(names) }),
   );
   if (plan.isCompared) keyList?.finish();
-  return { ...plan, problem: problem ?? plan.problem };
+  return plan;
 };
 
 interface WriteContext {

@@ -1,7 +1,8 @@
 /**
  * A repair saves each batch of old values in an RDB file before it overwrites them. Version 1 of these files has the
  * property `gdf-undo-1`, which says what the repair was about to write. For each key in turn, it has the new value's
- * digest, and its expiry time or 0 as eight little-endian bytes. A change to the digest needs a new version.
+ * digest, its expiry time or 0 as eight little-endian bytes, and a byte that is 1 if the digest is stable. A change to
+ * the digest needs a new version.
  */
 import { closeSync, fsyncSync, mkdirSync, mkdtempSync, openSync, renameSync, statfsSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -15,6 +16,8 @@ import { buildRdbFile, encodeTime, type StoredKey } from '../rdb/writer.ts';
 /** What a repair wrote to a key. */
 export interface Written {
   readonly digest: string;
+  /** As for `hasStableDigest`. */
+  readonly isStable: boolean;
   readonly expiresAt: number;
 }
 
@@ -24,7 +27,7 @@ export interface UndoFolder {
   readonly save: (db: number, keys: readonly (StoredKey & { readonly written: Written })[]) => void;
 }
 
-const writtenBytes = digestBytes + 8;
+const writtenBytes = digestBytes + 9;
 
 /** The bytes that a key takes in a file, besides its name and its value. */
 export const savedKeyOverheadBytes = writtenBytes + 15;
@@ -34,8 +37,11 @@ export const findWritten = ({ undo }: RdbSummary, index: number): Written | unde
   const record = undo?.slice(index * writtenBytes, (index + 1) * writtenBytes);
   if (record?.length !== writtenBytes) return undefined;
   const expiresAt = Number(Buffer.from(record, 'latin1').readBigInt64LE(digestBytes));
-  return { digest: record.slice(0, digestBytes), expiresAt };
+  return { digest: record.slice(0, digestBytes), expiresAt, isStable: record.endsWith('\x01') };
 };
+
+const formatWritten = ({ digest, expiresAt, isStable }: Written): string =>
+  digest + encodeTime(expiresAt).toString('latin1') + (isStable ? '\x01' : '\x00');
 
 /** Throws `UsageError` unless the user's state directory can take this much. */
 export const assertDiskSpace = (bytes: number): void => {
@@ -59,7 +65,7 @@ export const createUndoFolder = (cacheName: string): UndoFolder => {
   const folder = withWriteErrors(parent, () => mkdtempSync(path.join(parent, name)));
   let count = 0;
   const save: UndoFolder['save'] = (db, keys) => {
-    const written = keys.map(({ written }) => written.digest + encodeTime(written.expiresAt).toString('latin1'));
+    const written = keys.map(({ written }) => formatWritten(written));
     const properties = { ctime: String(Math.floor(Date.now() / 1000)), [undoProperty]: written.join('') };
     const file = path.join(folder, String(count++).padStart(6, '0'));
     withWriteErrors(folder, () => {

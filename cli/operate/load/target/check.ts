@@ -4,16 +4,14 @@ import type { Shard } from './shard.ts';
 
 /** Finds out, without writing, whether a target would accept some keys. */
 export interface TargetCheck {
-  readonly add: (shard: Shard, key: RdbKey, state: KeyState) => void;
+  /** `addedBytes` is the memory that writing the key would add. Undefined if it is not written. */
+  readonly add: (shard: Shard, key: RdbKey, addedBytes: number | undefined) => void;
   /** Tries one key of each format on each shard. Call it after the files have been verified. Throws `UsageError`. */
   readonly assertAccepted: () => Promise<void>;
   readonly mayNotFit: () => boolean;
   /** The types of the modules whose values were all too large to try. */
   readonly listUntriedModules: () => readonly string[];
 }
-
-/** A load adds a missing key, and a repair also overwrites a differing one. */
-type KeyState = 'missing' | 'differing' | 'existing';
 
 interface ShardLoad {
   memoryBytes: number;
@@ -26,18 +24,19 @@ export const createTargetCheck = (
   const loads = new Map<Shard, ShardLoad>();
   const modules = new Set<string>();
   return {
-    add: (shard, key, state) => {
+    add: (shard, key, addedBytes) => {
       let load = loads.get(shard);
       if (!load) {
         load = { memoryBytes: 0, samples: new Map() };
         loads.set(shard, load);
       }
-      if (state === 'missing') load.memoryBytes += key.memoryBytes;
-      if (state !== 'existing' && key.moduleType) modules.add(key.moduleType);
+      const isWritten = addedBytes !== undefined;
+      load.memoryBytes += addedBytes ?? 0;
+      if (isWritten && key.moduleType) modules.add(key.moduleType);
       // A key that exists still shows whether the user may run RESTORE, which a rehearsal must find out.
-      const format = state === 'existing' ? state : getFormat(key);
+      const format = isWritten ? getFormat(key) : 'existing';
       if (load.samples.has(format)) return;
-      const encoding = state === 'existing' ? { ...key.encoding, version: oldestVersion } : key.encoding;
+      const encoding = isWritten ? key.encoding : { ...key.encoding, version: oldestVersion };
       load.samples.set(format, toSample({ ...key, encoding }));
     },
     assertAccepted: async () => {

@@ -60,7 +60,8 @@ export const explainReply = (
   if (code === 'READONLY') return explainReplica(node);
   if (code === 'OOM') return new UsageError(`${node} is out of memory: ${memoryRemedy}`);
   if (code === 'NOPERM' || scriptDenial.test(error)) {
-    const commands = code === 'NOPERM' ? command : "the commands of gdf's scripts";
+    const named = /to run the '([\w|]+)' command/.exec(error)?.[1]?.toUpperCase().replace('|', ' ');
+    const commands = named ?? (code === 'NOPERM' ? command : "the commands of gdf's scripts");
     const action = /permissions to access/.test(error) ? `${commands} on these keys` : commands;
     return new UsageError(
       `this user may not run ${action} on ${node}: log in with --user, as a user that has ${accessString}`,

@@ -58,6 +58,15 @@ test('the encodings that no engine writes any more have the digests of those tha
   expect(await readDigests(file)).toEqual(await readDigests(await servers.save(await servers.startFrom(file))));
 });
 
+test('an entry whose size needs one more byte does not hide the next', async () => {
+  const fields = [16_377, 16_378, 16_379].flatMap((size) => [size, 'x'.repeat(size)]);
+  const digestWith = async (maxBytes: string) =>
+    readDigests(
+      await servers.createFile((client) => client.hset('a', ...fields), '--hash-max-ziplist-value', maxBytes),
+    );
+  expect(await digestWith('20000')).toEqual(await digestWith('64'));
+});
+
 test("the type, a list's order and the boundaries between members all count", async () => {
   const digests = await digestRecords(
     'REDIS0009',

@@ -3,7 +3,8 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import path from 'node:path';
 import { beforeEach, expect, test } from '@jest/globals';
 import type { Redis } from 'ioredis';
-import { assertDiskSpace } from '../../../../cli/operate/load/repair/undo-files.ts';
+import { listEncodings } from '../../../../cli/operate/load/rdb/encodings.ts';
+import { assertDiskSpace, createUndoFolder } from '../../../../cli/operate/load/repair/undo-files.ts';
 import { buildServerlessInfo } from '../../../../sandbox/redis/serverless-info.ts';
 import { buildRdb } from '../rdb-files.ts';
 import { fillWithEveryType, load, readContents, readInfo, type Server } from '../servers.ts';
@@ -117,7 +118,52 @@ test('a TTL that is renewed at any time stays, and skips nothing', async () => {
   expect([await client.get('sess'), await client.pexpiretime('sess')]).toEqual(['bad', latest]);
 });
 
-test('a key that gets a TTL after the comparison keeps it', async () => {
+test('a session that gets a TTL again after the comparison is still repaired', async () => {
+  await client.set('sess', 'good', 'PXAT', earlier);
+  const file = await servers.save(target);
+  await client.set('sess', 'bad');
+  await repair(file, target.url, { atPrompt: () => client.pexpireat('sess', later) });
+  expect([await client.get('sess'), await client.pexpiretime('sess')]).toEqual(['good', later]);
+});
+
+test("a renewed session is the same although the backup's has expired, and one that differs is listed", async () => {
+  const records = ['same', 'damaged'].flatMap((name) => [252, Buffer.alloc(8), 0, name, 'good']);
+  const keysTo = path.join(servers.folder, 'keys.txt');
+  await client.multi().set('same', 'good', 'PXAT', later).set('damaged', 'bad', 'PXAT', later).exec();
+  const { keys } = await repair(servers.writeFile(buildRdb('REDIS0009', ...records)), target.url, { keysTo });
+  expect(keys).toMatchObject({ same: 1, notCompared: 1, overwritten: 0 });
+  expect(readFileSync(keysTo, 'utf8')).toBe('damaged\n');
+});
+
+/** Returns a file with which a repair has replaced the string `bad` by another value. */
+const writeUndoFile = (name: string, { expiresAt = 0, isStable = true }) => {
+  assertDiskSpace(0);
+  const [folder, bytes] = [createUndoFolder('cache'), Buffer.from('\x03bad')];
+  const value = { encoding: Object(listEncodings(false)[0]), bytes, start: 0, end: bytes.length };
+  folder.save(0, [{ ...value, name, expiresAt: 0, written: { digest: 'x'.repeat(12), expiresAt, isStable } }]);
+  return folder.path;
+};
+
+test("an undo reports a key that the repair's expiry has removed, and says how to add it", async () => {
+  const folder = writeUndoFile('sess', { expiresAt: 1 });
+  expect(await repair(folder, target.url)).toMatchObject({
+    status: 1,
+    text: expect.stringContaining('Without --overwrite, the same command adds'),
+  });
+  expect(await client.exists('sess')).toBe(0);
+  await load(folder, target.url, { match: ['*'] });
+  expect(await client.get('sess')).toBe('bad');
+});
+
+test('an undo reports a value that may have changed by itself, and overwrites it only with --include', async () => {
+  const folder = writeUndoFile('cart', { isStable: false });
+  await client.hset('cart', 'field', 'remains');
+  expect(await repair(folder, target.url)).toMatchObject({ status: 1, keys: { notCompared: 1, overwritten: 0 } });
+  await repair(folder, target.url, { include: ['cart'] });
+  expect(await client.get('cart')).toBe('bad');
+});
+
+test('a key that gets a TTL after the comparison keeps it, although the backup has none', async () => {
   const file = await damageCarts();
   const url = await interfereWithWrites(() => client.pexpireat('cart:2', later));
   const { keys } = await repair(file, url, { atPrompt: () => client.pexpireat('cart:1', later) });
@@ -212,6 +258,7 @@ test.each(['', '-dump', '-memory', '-pttl', '-eval', '-time', '-restore'])(
     await client.call('ACL', 'SETUSER', 'loader', '>secret', ...`${documentedRules} ${rule}`.trim().split(' '));
     const { status, text } = await repair(file, target.url.replace('//', '//loader:secret@'));
     expect([status, await client.get('cart:1')]).toEqual(rule ? [2, 'bad'] : [0, 'good']);
+    if (rule === '-eval') expect(text).toContain('may not run EVAL');
     if (rule) expect(text.split('\n')).toEqual([expect.stringContaining(documentedRules.slice(3))]);
   },
 );
@@ -263,8 +310,11 @@ test.each([
 test.each(['allkeys-lru', 'noeviction'])('values that add more than fits are left alone (%s)', async (policy) => {
   const file = await damagePages(10);
   await limitMemory(policy, 3_000_000);
-  const { status, keys, refused } = await repair(file, target.url);
-  expect(refused).toMatchObject([{ keys: 5000 - keys.overwritten, cause: 'too large for the free memory' }]);
+  const { status, keys, refused, text } = await repair(file, target.url);
+  expect(text).toContain('may not all fit');
+  expect(refused).toMatchObject([
+    { keys: 5000 - keys.overwritten, cause: 'the node is too full: give it more memory' },
+  ]);
   expect([status, keys.overwritten > 500, await readInfo(target, 'evicted_keys')]).toEqual([1, true, 0]);
   expect(await client.set('live', 'write')).toBe('OK');
 });
@@ -313,7 +363,7 @@ test('a serverless cache gets no MEMORY USAGE, and the bytes that are read count
 
 test('an undo file of version 1 is still applied', async () => {
   const saved =
-    'UkVESVMwMDA5+gVjdGltZQoxNzk5NTYwODY2+gpnZGYtdW5kby0xFLfgZmGzHkABNdT5jQBAlFKjAwAA/gD8ADDvfboCAAAABGNhcnQDYmFk/8fO8DNGL4zP';
+    'UkVESVMwMDA5+gVjdGltZQoxNzk5NTYxMzQ5+gpnZGYtdW5kby0xFbfgZmGzHkABNdT5jQBAlFKjAwAAAf4A/AAw7326AgAAAARjYXJ0A2JhZP9kmjYX483/dg==';
   await client.set('cart', 'good', 'PXAT', later);
   await repair(servers.writeFile(Buffer.from(saved, 'base64')), target.url);
   expect([await client.get('cart'), await client.pexpiretime('cart')]).toEqual(['bad', earlier]);

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import tls from 'node:tls';
-import { expect, test } from '@jest/globals';
+import { afterAll, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { getSlotForKey } from '../../../../functions/redis/hash-tags.ts';
 import { issueCertificate } from '../../../../sandbox/redis/certificates.ts';
@@ -16,6 +16,10 @@ const createBackup = () =>
     await fillWithEveryType(client);
     for (let id = 0; id < 20; id++) await client.set(`sess:${id}`, id, 'PXAT', 4_000_000_000_000 + id);
   });
+
+// The trusted certificates belong to the process, which goes on to run other files.
+const trusted = tls.getCACertificates();
+afterAll(() => tls.setDefaultCACertificates(trusted));
 
 const startWithTls = async () => {
   const [{ caFile }, port] = [issueCertificate(['localhost'], servers.folder), await freePort()];

@@ -23,6 +23,7 @@ import { formatComparisonTable, formatLeftAloneTable, listLeftAlone } from './ta
 export const formatRepairPlan = (repair: PlannedRepair, now: number): readonly Line[] => {
   const { plan, keysTo } = repair;
   const differing = countFindings(plan, differences);
+  const listed = countFindings(plan, [...differences, 'expiredInFile', 'missing']) + countKeys(plan.refused);
   const rows = [
     ['From', plan.isUndo ? describeUndoFiles(repair) : describeSource(repair, now)],
     ...listTargetRows(repair),
@@ -36,7 +37,7 @@ export const formatRepairPlan = (repair: PlannedRepair, now: number): readonly L
       [countFindings(plan, ['expired']), 'expired'],
       [plan.filtered, 'filtered out by --match, --exclude or --db'],
     ]),
-    ...(keysTo ? [['Names', `${keysTo} lists the ${formatKeys(differing + plan.missing)} to overwrite or add`]] : []),
+    ...(keysTo ? [['Names', `${keysTo} lists the ${formatKeys(listed)} that differ or are missing`]] : []),
   ];
   const warnings = listRepairWarnings(repair);
   return [
@@ -84,9 +85,16 @@ export const listRepairWarnings = (repair: PlannedRepair): readonly string[] => 
     ...warnAboutLibraries(repair),
     warnAboutUnknownLimit(repair),
     ...(differing + plan.missing > 0 ? warnAboutWrites(repair, [...plan.groups, ...plan.findings]) : []),
-    ...(plan.isUndo ? [] : warnAboutRepair(repair, differing)),
+    ...(plan.isUndo ? warnAboutUndo(repair) : warnAboutRepair(repair, differing)),
   ].filter((text) => typeof text === 'string');
 };
+
+const warnAboutUndo = ({ plan }: PlannedRepair): Warnings => [
+  countFindings(plan, ['mayDiffer']) > 0 &&
+    "With --include PATTERN, gdf also overwrites the keys that may have changed, and any client's writes to them.",
+  countFindings(plan, ['mayHaveExpired']) > 0 &&
+    'Without --overwrite, the same command adds the keys that are gone, including any that clients have deleted.',
+];
 
 const warnAboutRepair = (repair: PlannedRepair, differing: number): Warnings => {
   const { plan, selection } = repair;

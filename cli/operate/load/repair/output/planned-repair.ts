@@ -47,7 +47,8 @@ const describeDoubt = ({ isUndo }: RepairPlan, doubt: Doubt): string =>
     tooLarge: 'too large to compare',
     noMemory: 'reading it could evict keys: add memory',
     unreadable: 'gdf cannot decode one of the two values',
-    expiredInFile: isUndo ? 'the old value has expired' : 'in the cache, but expired according to the backup',
+    expiredInFile: isUndo ? 'the old value has expired' : 'differs, but has expired according to the backup',
+    mayHaveExpired: 'gone: it has expired as the repair wrote it, or was deleted',
     notReached: 'the comparison has stopped',
   })[doubt];
 

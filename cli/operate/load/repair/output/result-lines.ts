@@ -14,22 +14,23 @@ import {
 } from './planned-repair.ts';
 import { formatLeftAloneTable } from './tables.ts';
 
-export const formatUndoLines = (repair: PlannedRepair, folder: string): readonly Line[] => [
-  'To undo the repair, also if it is interrupted:',
-  indented(formatUndoCommand(repair, folder)),
-];
-
 export const formatRepeatHint = ({ plan, keysTo }: PlannedRepair): string =>
   `The same command${keysTo ? ', without --keys-to,' : ''} compares the keys again, and ${plan.isUndo ? 'finishes the undo.' : 'finishes the repair. Each run has its own undo command.'}`;
 
 export const formatRepairResult = (repair: PlannedRepair, result: RepairResult): readonly Line[] => {
   const { plan } = repair;
   const { changed, expired, refused, problem, undoFolder } = result;
+  const rewritten = countFindings(plan, ['changed']);
   const leftAlone = [...refused, ...listDoubts(plan)];
   return [
     formatHeadline(repair, result, countKeys(leftAlone)),
     ...(problem ? [`Cause: ${withFullStop(problem.message)}`, formatRepeatHint(repair)] : []),
-    ...(changed > 0 ? [`Skipped ${formatKeys(changed)} that changed after the comparison.`] : []),
+    ...(rewritten > 0 ? [`Skipped ${formatKeys(rewritten)} that did not have what the repair wrote.`] : []),
+    ...(changed > 0
+      ? [
+          `Skipped ${formatKeys(changed)} that changed after the comparison. To list what still differs, use --dry-run and --keys-to.`,
+        ]
+      : []),
     ...(expired > 0 ? [`Skipped ${formatKeys(expired)} that expired in the meantime.`] : []),
     ...formatLeftAloneTable(repair, leftAlone),
     // No repeat can add what the plan has refused.
@@ -38,7 +39,8 @@ export const formatRepairResult = (repair: PlannedRepair, result: RepairResult):
       ? []
       : [
           '',
-          ...formatUndoLines(repair, undoFolder),
+          'To undo the repair:',
+          indented(formatUndoCommand(repair, undoFolder)),
           "That folder has the cache's data. Once you no longer need the undo, delete it:",
           indented(`rm -r ${shellQuote(undoFolder)}`),
         ]),
