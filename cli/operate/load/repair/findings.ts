@@ -42,7 +42,7 @@ export interface DecodedKey extends Pick<LiveKey, 'expiresAt'> {
   readonly digest: string;
 }
 
-/** Decoding a larger value blocks a node for more than about 100 ms. */
+/** A node serves no other client while it runs `DUMP`, and a repair runs that three times for a key. */
 export const maxComparedBytes = 10_000_000;
 
 /** gdf holds several copies of a value, and a node accepts 512 MiB in one argument. */

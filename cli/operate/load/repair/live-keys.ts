@@ -29,7 +29,7 @@ interface SizedKey<Key> {
   readonly bytes: number;
 }
 
-/** A node builds all of a part's replies before it serves another client. This much takes it about 2 ms. */
+/** A node builds all of a part's replies before it serves another client. */
 const maxPartBytes = 250_000;
 
 /**

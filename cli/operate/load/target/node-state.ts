@@ -64,7 +64,7 @@ export const countKeysThatFit = (keys: readonly RdbKey[], state: NodeState): num
   return count < 0 ? keys.length : count;
 };
 
-/** A connection's buffers take about this much while it sends a batch. */
+/** Room for the buffers of gdf's own connection. */
 const connectionBytes = 100_000;
 
 /** The memory that requests and replies can take before the node evicts a key. Infinite if it never does. Pure. */
