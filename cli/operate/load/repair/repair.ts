@@ -61,7 +61,7 @@ export const repairKeys = async (load: ConnectedLoad, options: LoadOptions, prom
 const planRepair = async (load: ConnectedLoad, keyList: KeyList | undefined): Promise<RepairPlan> => {
   const { selection, target } = load;
   const { files } = load.source;
-  const survey = await withProgress({ label: 'Checking', files }, (onBytes) => surveyFiles(files, onBytes));
+  const survey = await withProgress({ label: 'Checking', files }, (onBytes) => surveyFiles(load.source, onBytes));
   const plan = await withProgress({ label: 'Comparing', files }, (onBytes) =>
     compareKeys({ files, survey, selection, target, onBytes, onNames: (names) => keyList?.add(names) }),
   );

@@ -3,6 +3,7 @@ import { UsageError } from '../../../output/usage-error.ts';
 import { type RdbFile, readKeys } from '../files.ts';
 import { createFileInspector, type Inspection, maxInspectedBytes } from '../inspect-files.ts';
 import type { RdbKey } from '../rdb/parser.ts';
+import type { Source } from '../request.ts';
 import { isInternalKey } from '../selection.ts';
 
 export interface Survey extends Inspection {
@@ -14,7 +15,7 @@ export interface Survey extends Inspection {
  * Verifies the files of a repair, and finds their queues, before the cache is asked for any value. Throws `UsageError`
  * unless they are those of one backup, or those of an undo.
  */
-export const surveyFiles = async (files: readonly RdbFile[], onBytes: (count: number) => void): Promise<Survey> => {
+export const surveyFiles = async ({ files, backup }: Source, onBytes: (count: number) => void): Promise<Survey> => {
   const [inspector, claimSlot] = [createFileInspector(), createSlotRegister()];
   const undoFiles: RdbFile[] = [];
   for (const file of files) {
@@ -26,7 +27,7 @@ export const surveyFiles = async (files: readonly RdbFile[], onBytes: (count: nu
         if (summary.undo !== undefined) return;
         for (const key of keys) {
           inspector.inspect(key);
-          if (files.length > 1) claimSlot(key, file);
+          if (!backup && files.length > 1) claimSlot(key, file);
         }
       },
       onBytes,
@@ -39,7 +40,7 @@ export const surveyFiles = async (files: readonly RdbFile[], onBytes: (count: nu
   return { ...inspector.finish(), isUndo: undoFile !== undefined };
 };
 
-/** The shards of a backup share no slot. Other files may share a key, and each would overwrite it in turn. */
+/** Local files that share a slot may share a key, and each would overwrite it in turn. */
 const createSlotRegister = (): ((key: RdbKey, file: RdbFile) => void) => {
   const owners = new Array<RdbFile | undefined>(slotCount);
   return ({ name }, file) => {

@@ -3,7 +3,9 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import path from 'node:path';
 import { beforeEach, expect, test } from '@jest/globals';
 import type { Redis } from 'ioredis';
+import { findLocalFiles } from '../../../../cli/operate/load/files.ts';
 import { listEncodings } from '../../../../cli/operate/load/rdb/encodings.ts';
+import { surveyFiles } from '../../../../cli/operate/load/repair/survey.ts';
 import { assertDiskSpace, createUndoFolder } from '../../../../cli/operate/load/repair/undo-files.ts';
 import { buildServerlessInfo } from '../../../../sandbox/redis/serverless-info.ts';
 import { buildRdb } from '../rdb-files.ts';
@@ -367,4 +369,10 @@ test('an undo file of version 1 is still applied', async () => {
   await client.set('cart', 'good', 'PXAT', later);
   await repair(servers.writeFile(Buffer.from(saved, 'base64')), target.url);
   expect([await client.get('cart'), await client.pexpiretime('cart')]).toEqual(['bad', earlier]);
+});
+
+test("a backup's own files may share a slot, because AWS does not say how it splits a serverless cache's", async () => {
+  const files = findLocalFiles(['{a}1', '{a}2'].map((name) => servers.writeFile(buildRdb('REDIS0009', 0, name, ''))));
+  const backup = { name: 'catalog-1', region: 'us-east-1', dataFrom: '', keptUntil: 0, warnings: [] };
+  expect(await surveyFiles({ files, backup }, () => {})).toMatchObject({ isUndo: false });
 });
