@@ -38,7 +38,7 @@ export interface OverwriteResult extends Readonly<Counts> {
 }
 
 interface OverwriteContext extends LoadContext {
-  /** Undefined for an undo, which overwrites only values that the backup has. */
+  /** Undefined if the old values need not be saved. */
   readonly undoFolder: UndoFolder | undefined;
 }
 

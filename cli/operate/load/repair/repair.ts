@@ -39,14 +39,15 @@ export const repairKeys = async (load: ConnectedLoad, options: LoadOptions, prom
   if (plan.problem) throw plan.problem;
 
   const differing = countFindings(plan, differences);
-  const savesValues = differing > 0 && !plan.isUndo;
+  // Without --include, an undo overwrites only values that the backup has.
+  const savesValues = differing > 0 && (!plan.isUndo || load.selection.isIncluded !== undefined);
   if (savesValues) assertDiskSpace(plan.savedBytes);
   prompter.printMessage(...formatRepairPlan(repair, Date.now()));
   if (differing + plan.missing > 0) await prompter.confirm(describeChange(plan, destination), destination.name);
   const undoFolder = savesValues ? createUndoFolder(destination.name) : undefined;
   if (undoFolder)
     prompter.printMessage(
-      'To undo the repair, also if it is interrupted:',
+      'To undo this, also if it is interrupted:',
       indented(formatUndoCommand(repair, undoFolder.path)),
       '',
     );

@@ -161,8 +161,10 @@ test('an undo reports a value that may have changed by itself, and overwrites it
   const folder = writeUndoFile('cart', { isStable: false });
   await client.hset('cart', 'field', 'remains');
   expect(await repair(folder, target.url)).toMatchObject({ status: 1, keys: { notCompared: 1, overwritten: 0 } });
-  await repair(folder, target.url, { include: ['cart'] });
-  expect(await client.get('cart')).toBe('bad');
+  const forced = await repair(folder, target.url, { include: ['cart'] });
+  expect([await client.get('cart'), forced.text]).toEqual(['bad', expect.stringContaining('have written to them')]);
+  await repair(forced.folder, target.url);
+  expect(await client.hget('cart', 'field')).toBe('remains');
 });
 
 test('a key that gets a TTL after the comparison keeps it, although the backup has none', async () => {

@@ -27,7 +27,7 @@ export const formatRepairPlan = (repair: PlannedRepair, now: number): readonly L
   const rows = [
     ['From', plan.isUndo ? describeUndoFiles(repair) : describeSource(repair, now)],
     ...listTargetRows(repair),
-    ['Overwrite', `${formatKeys(differing)}${plan.isUndo ? ' that the repair wrote' : ''}`],
+    ['Overwrite', formatKeys(differing)],
     ...(plan.isUndo ? [] : [['Add', formatKeys(plan.missing)]]),
     ...formatSkipRows([
       [countFindings(plan, ['same']), plan.isUndo ? 'as before the repair' : 'the same as in the backup'],
@@ -89,7 +89,9 @@ export const listRepairWarnings = (repair: PlannedRepair): readonly string[] => 
   ].filter((text) => typeof text === 'string');
 };
 
-const warnAboutUndo = ({ plan }: PlannedRepair): Warnings => [
+const warnAboutUndo = ({ plan, selection }: PlannedRepair): Warnings => [
+  selection.isIncluded &&
+    '--include overwrites the keys that may have changed, with whatever clients have written to them.',
   countFindings(plan, ['mayDiffer']) > 0 &&
     "With --include PATTERN, gdf also overwrites the keys that may have changed, and any client's writes to them.",
   countFindings(plan, ['mayHaveExpired']) > 0 &&

@@ -39,7 +39,7 @@ export const formatRepairResult = (repair: PlannedRepair, result: RepairResult):
       ? []
       : [
           '',
-          'To undo the repair:',
+          'To undo this:',
           indented(formatUndoCommand(repair, undoFolder)),
           "That folder has the cache's data. Once you no longer need the undo, delete it:",
           indented(`rm -r ${shellQuote(undoFolder)}`),
