@@ -25,13 +25,19 @@ export const createKeyList = (path: string): KeyList => {
   if (attempt(() => lstatSync(path, { throwIfNoEntry: false })))
     throw new UsageError(`--keys-to: ${path} exists: choose a new file, or leave the option out`);
   attempt(() => writeFileSync(partial, '', { flag: 'wx', mode: 0o600 }));
+  const discard = (): void => {
+    process.off('exit', discard);
+    rmSync(partial, { force: true });
+  };
+  // Ctrl-C exits without returning to the caller.
+  process.once('exit', discard);
   return {
     add: (names) => {
       const lines = names.map((name) => `${quoteIfNeeded(name)}\n`).join('');
       if (lines !== '') attempt(() => appendFileSync(partial, lines, 'latin1'));
     },
     finish: () => attempt(() => renameSync(partial, path)),
-    discard: () => rmSync(partial, { force: true }),
+    discard,
   };
 };
 

@@ -29,7 +29,9 @@ import { assertDiskSpace, createUndoFolder, type UndoFolder } from './undo-files
 export const repairKeys = async (load: ConnectedLoad, options: LoadOptions, prompter: Prompter): Promise<number> => {
   const { destination, target } = load;
   const keyList = options.keysTo === undefined ? undefined : createKeyList(options.keysTo);
-  const plan = await planRepair(load, keyList).finally(keyList?.discard);
+  const plan = await withInterruptWarning('Nothing changed.', () => planRepair(load, keyList)).finally(
+    keyList?.discard,
+  );
   const repair = { ...load, plan, keysTo: plan.isCompared ? options.keysTo : undefined };
   if (options.dryRun || !destination || !target) {
     if (options.output === 'json') prompter.printData(toRepairJson(repair));

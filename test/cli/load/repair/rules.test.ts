@@ -8,6 +8,7 @@ import { listEncodings } from '../../../../cli/operate/load/rdb/encodings.ts';
 import { surveyFiles } from '../../../../cli/operate/load/repair/survey.ts';
 import { assertDiskSpace, createUndoFolder } from '../../../../cli/operate/load/repair/undo-files.ts';
 import { buildServerlessInfo } from '../../../../sandbox/redis/serverless-info.ts';
+import { runGdf } from '../../run-gdf.ts';
 import { buildRdb } from '../rdb-files.ts';
 import { fillWithEveryType, load, readContents, readInfo, type Server } from '../servers.ts';
 import { repair, useServers } from './repairs.ts';
@@ -377,4 +378,17 @@ test("a backup's own files may share a slot, because AWS does not say how it spl
   const files = findLocalFiles(['{a}1', '{a}2'].map((name) => servers.writeFile(buildRdb('REDIS0009', 0, name, ''))));
   const backup = { name: 'catalog-1', region: 'us-east-1', dataFrom: '', keptUntil: 0, warnings: [] };
   expect(await surveyFiles({ files, backup }, () => {})).toMatchObject({ isUndo: false });
+});
+
+test('Ctrl-C during a comparison leaves no partial list of names', async () => {
+  let interrupt = () => {};
+  const url = await servers.startProxy(target, (packet, { cache }) =>
+    packet.includes('DUMP') ? interrupt() : cache.write(packet),
+  );
+  const words = ['load', '--file', await damageCarts(), '--to', url, '--overwrite', '--dry-run', '--keys-to', 'keys'];
+  const { status, err } = await runGdf(words, { PWD: servers.folder }, (child) => {
+    interrupt = () => child.kill('SIGINT');
+  });
+  expect(readdirSync(servers.folder).filter((name) => name.startsWith('keys'))).toEqual([]);
+  expect([status, err.trim()]).toEqual([130, 'Nothing changed.']);
 });
