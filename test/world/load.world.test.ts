@@ -211,6 +211,7 @@ const repairAndUndo = async (cache: string, region: string = east): Promise<void
   expect(out).toMatch(new RegExp(`^Overwrote 2 keys.*gdf backup ${live} `, 's'));
   expect(await inCache(live, readItems, region)).toEqual(items);
   expect(await inCache(live, (client) => client.pexpiretime('item:1'), region)).toBe(expiresAt);
+  if (cache === 'sharded') expect(await succeed(line)).toMatch(/^There are no keys to overwrite.*gdf backup sharded /s);
   await succeed(`${/gdf (load .*)/.exec(out)?.[1]?.replaceAll("'", '')} --yes`);
   expect(await inCache(live, readItems, region)).toEqual(items.with(1, 'bad').with(2, 'bad'));
 };

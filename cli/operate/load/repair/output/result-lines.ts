@@ -64,7 +64,8 @@ const formatHeadline = ({ plan }: PlannedRepair, result: RepairResult, leftAlone
 };
 
 const formatNextStep = ({ destination, plan }: PlannedRepair, result: RepairResult): readonly Line[] => {
-  if (!destination?.cache || result.problem || result.overwritten + result.added === 0) return [];
+  // A repair that finds nothing can be the repeat of one that was interrupted after its last write.
+  if (!destination?.cache || result.problem || (plan.isUndo && result.overwritten === 0)) return [];
   const { flags, isVerified } = destination.cache;
   return [
     '',
