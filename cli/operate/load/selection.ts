@@ -19,7 +19,7 @@ export interface Selection {
   /** The target's database for each chosen one. Undefined without `--db`, when every key keeps its database. */
   readonly databases: ReadonlyMap<number, number> | undefined;
   /** Each pattern by itself, with its option as the user would type it. */
-  readonly patterns: readonly { readonly option: string; readonly regExp: RegExp }[];
+  readonly patterns: readonly { readonly flag: string; readonly option: string; readonly regExp: RegExp }[];
   /** A name can be a login token, so one is printed only if the user has asked for names with `--match`. */
   readonly showsNames: boolean;
 }
@@ -37,7 +37,7 @@ export const parseSelection = ({ match, exclude, include, db }: SelectionOptions
     databases: db && parseDatabases(db),
     patterns: Object.entries({ '--match': match, '--exclude': exclude, '--include': include }).flatMap(
       ([name, patterns = []]) =>
-        patterns.map((each) => ({ option: `${name} ${shellQuote(each)}`, regExp: compile(name, [each]) })),
+        patterns.map((each) => ({ flag: name, option: `${name} ${shellQuote(each)}`, regExp: compile(name, [each]) })),
     ),
     showsNames: match !== undefined,
   };

@@ -56,6 +56,6 @@ export const includeAdvice = `With --include PATTERN, gdf also overwrites the ke
 
 /** The patterns are repeated only because `--overwrite` needs them. */
 export const formatUndoCommand = ({ destinationArguments, selection }: PlannedRepair, folder: string): string => {
-  const patterns = selection.patterns.map(({ option }) => option).filter((option) => option.startsWith('--match'));
+  const patterns = selection.patterns.filter(({ flag }) => flag === '--match').map(({ option }) => option);
   return `${gdf} load${destinationArguments} --overwrite ${patterns.join(' ')} --file ${shellQuote(folder)}`;
 };
