@@ -56,7 +56,8 @@ export const explainReply = (
   node: string,
   { command, error, accessString }: Record<'command' | 'error' | 'accessString', string>,
 ): UsageError => {
-  const [code = ''] = error.split(' ', 1);
+  // Before Redis 7, the error of a script's command follows its line number.
+  const [code = ''] = error.replace(/^.*@user_script: ?\d+: -/, '').split(' ', 1);
   if (code === 'READONLY') return explainReplica(node);
   if (code === 'OOM') return new UsageError(`${node} is out of memory: ${memoryRemedy}`);
   if (code === 'NOPERM' || scriptDenial.test(error)) {

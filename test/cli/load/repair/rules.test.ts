@@ -392,3 +392,10 @@ test('Ctrl-C during a comparison leaves no partial list of names', async () => {
   expect(readdirSync(servers.folder).filter((name) => name.startsWith('keys'))).toEqual([]);
   expect([status, err.trim()]).toEqual([130, 'Nothing changed.']);
 });
+
+test("a script's error gets its remedy also in the form that Redis 6 gives it", async () => {
+  const url = await servers.startProxy(target, (packet, { gdf, cache }) =>
+    packet.includes('REPLACE') ? gdf.write('-@user_script: 8: -OOM command not allowed\r\n') : cache.write(packet),
+  );
+  expect((await repair(await damageCarts(), url)).text).toMatch(/is out of memory: give it more memory$/);
+});
